@@ -364,7 +364,7 @@ final class HealthAssessment {
                             Kind.MEMBER_UNREACHABLE,
                             id,
                             "is unreachable at " + state.membership().addresses().get(id),
-                            "Restart it, or check the network."
+                            "Restart it, or check the network. If it runs, its log says why it waits."
                                     + (hasQuorum() ? " If it is lost, replace it." : ""));
             case LAGGING ->
                     add(

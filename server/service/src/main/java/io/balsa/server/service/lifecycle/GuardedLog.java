@@ -79,7 +79,7 @@ final class GuardedLog implements LogStore {
 
     private void store(EntryId entry, boolean syncs) {
         try {
-            if (entry.term() > files.committed().term()) {
+            if (!files.hasMilestone(entry.term())) {
                 var start = termStart;
                 files.addMilestones(
                         List.of(start.getTerm() == entry.term() ? start : Survey.entry(entry)));

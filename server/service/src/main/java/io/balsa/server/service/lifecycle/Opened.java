@@ -82,6 +82,12 @@ final class Opened {
                                             .formatted(last.index(), committed.index()),
                                     Ballot.UNKNOWN)
                             : null;
+            var snapshot = intact.snapshots().latest();
+            if (snapshot != null
+                    && snapshot.last().index() > committed.index()
+                    && !ballot.repairing()) {
+                files.raiseCommitted(snapshot.last());
+            }
             var isBlank = last.index() == 0 && ballot.equals(Ballot.NONE) && damage == null;
             return stopped(identity, intact.membership(), isBlank, damage);
         } catch (CorruptLogException corrupt) {

@@ -250,6 +250,7 @@ public final class Supervisor {
         private long waits;
         private long firstWaitNanos;
         private boolean isListening;
+        private boolean isRestoring;
         private boolean hasAsked;
 
         /// Of its committed entry when it last asked. A later one may belong to another history.
@@ -305,6 +306,9 @@ public final class Supervisor {
             if (responses.action() == Action.DESCRIBE) {
                 responses.responses().forEach(this::remember);
             }
+            if (member != null && holdings instanceof Stopped disk) {
+                survey.peersOf(disk.identity()).forEach(this::remember);
+            }
         }
 
         private void remember(JoinResponse response) {
@@ -356,9 +360,12 @@ public final class Supervisor {
         }
 
         private void assemble(LogPlan plan) throws Exception {
-            LOG.warn(
-                    "{} There is no leader. Restoring that from what is intact on any member",
-                    requireNonNull(stopped().damage()).what());
+            if (!isRestoring) {
+                isRestoring = true;
+                LOG.warn(
+                        "{} There is no leader. Restoring that from what is intact on any member",
+                        requireNonNull(stopped().damage()).what());
+            }
             requireNonNull(opened).close();
             var repair = requireNonNull(opened.logRepair);
             continueRepair(() -> repair.begin(plan, stopped().identity().cluster()));
@@ -509,7 +516,7 @@ public final class Supervisor {
         private void resume(EntryId committed, String why, Survey survey) {
             var running = requireNonNull(member);
             running.member.node().trigger().requireEntry(committed);
-            if (survey.conflicts(running.describe(0)).isEmpty()) {
+            if (!survey.mayConflict(running.describe(0), running.member.node().state().term())) {
                 running.member.listenToPeers();
             }
             if (!hasAsked) {

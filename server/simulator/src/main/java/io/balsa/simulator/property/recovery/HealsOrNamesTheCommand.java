@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /// member, the cluster heals. Otherwise each member that does not serve names the command.
 public record HealsOrNamesTheCommand(Disaster disaster) implements Property {
     private static final Pattern COMMAND =
-            Pattern.compile("balsa |etcdctl |force_new|data directory");
+            Pattern.compile("balsa |etcdctl |force_new|data directory|Overwrite or delete");
     private static final long TIMEOUT_NANOS = SECONDS.toNanos(30);
     private static final long STEP_NANOS = MILLISECONDS.toNanos(500);
 

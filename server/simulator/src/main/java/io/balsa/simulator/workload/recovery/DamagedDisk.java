@@ -66,7 +66,15 @@ final class DamagedDisk {
             lastIndex = stores.lastEntry().index();
         }
         switch (harm) {
-            case LOG_RECORD -> damageFrame();
+            case LOG_RECORD -> {
+                var damaged = damageFrame();
+                var segment = Choice.any(names(disk, ".*\\.log"), random);
+                if (random.nextInt(4) == 0
+                        && !segment.equals(damaged)
+                        && Disaster.contentOf(disk, segment).contains(FRAME_START)) {
+                    flip(segment, random.nextInt(KIND_OFFSET)); // Its header.
+                }
+            }
             case SNAPSHOT -> damageSnapshot();
             case VALUE -> {
                 var before = Set.copyOf(damagedRevisions);
@@ -103,8 +111,8 @@ final class DamagedDisk {
         }
     }
 
-    /// Prefers the frames that no snapshot covers.
-    private void damageFrame() throws IOException {
+    /// Prefers the frames that no snapshot covers. Returns the segment; empty if there is no frame.
+    private String damageFrame() throws IOException {
         record Frame(String file, int position, ByteBuffer marker) {}
         var frames = new ArrayList<Frame>();
         for (var name : names(member.disk(), ".*\\.log")) {
@@ -125,7 +133,9 @@ final class DamagedDisk {
             firstDamaged = frame.marker.getLong(8);
             endOfDamaged = firstDamaged + frame.marker.getInt(20);
             flip(frame.file, frame.position + random.nextInt(frame.marker.getInt(16)));
+            return frame.file;
         }
+        return "";
     }
 
     private void damageSnapshot() throws IOException {

@@ -101,6 +101,31 @@ class RemediesTest {
         assertThat(new StoreClient(others, lagging).get("key", 0)).isEqualTo("v49");
     }
 
+    /// A damaged member does not respond between its repair and its start.
+    @Test
+    void aMemberThatHasShownItsCommittedEntryStillCountsWhileItIsSilent() throws Exception {
+        var servers = members.three();
+        var leader = members.leader(servers);
+        var others = members.followers(servers);
+        members.advance(Duration.ofSeconds(1));
+        others.getFirst().crash();
+        var olderCopy = others.getLast().copyData();
+        IntStream.range(0, 50).forEach(i -> new StoreClient(members, leader).put("key", "v" + i));
+        members.advance(Duration.ofSeconds(2));
+        servers.forEach(SimulatedServer::crash);
+        olderCopy.run();
+        leader.disk().powerOn();
+        leader.disk().delete("ballot");
+        servers.forEach(SimulatedServer::start);
+        members.advance(Duration.ofSeconds(3));
+
+        leader.crash();
+        members.advance(A_WHILE);
+
+        assertThat(others).allMatch(each -> each.state().leader() == null);
+        assertThat(health(others.getFirst())).contains("no voter that responds has it");
+    }
+
     @ParameterizedTest
     @EnumSource
     void aSoleMemberWithoutItsLogGoesOnOnlyByForce(Way way) throws Exception {
