@@ -7,6 +7,7 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.MemoryDisk;
+import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.testkit.world.NetworkConditions;
 import io.balsa.raft.testkit.world.SimulatedNetwork;
 import io.balsa.raft.testkit.world.Trace;
@@ -79,10 +80,20 @@ public final class SimulatedCluster {
                         random.split(),
                         peerTrace,
                         NetworkConditions.perfect(hardware.network()),
-                        (_, _, _) -> {});
+                        this::onSent);
         this.clientNetwork = new ClientNetwork(world, random.split(), hardware.network());
         this.ledger = new Ledger(world);
         this.objectStore = new SimulatedObjectStore(world);
+    }
+
+    private void onSent(MemberId from, MemberId to, PeerMessage message) {
+        if (message instanceof PeerMessage.SnapshotOffer) {
+            for (var leader : members) {
+                members.stream()
+                        .filter(member -> leader.id().equals(from) && member.id().equals(to))
+                        .forEach(member -> member.onOffer(leader));
+            }
+        }
     }
 
     /// The settings that make `id` one of the first `size` members, or a member that joins them if

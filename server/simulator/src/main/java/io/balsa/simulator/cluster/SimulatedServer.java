@@ -131,6 +131,7 @@ public final class SimulatedServer implements FaultTarget {
     private boolean hasBadReads;
     private boolean hadBadReads;
     private boolean hadCorruption;
+    private boolean hadDamagedSource;
     private boolean isSwitchedOff;
 
     SimulatedServer(
@@ -723,14 +724,14 @@ public final class SimulatedServer implements FaultTarget {
         cluster.redundancy().onDataLost();
     }
 
-    /// Whether its disk has ever been corrupted.
-    public boolean hadCorruption() {
-        return hadCorruption;
+    /// Whether its disk has ever been faulty, or it was offered a snapshot without the files that
+    /// were damaged on the leader.
+    public boolean mayLackValues() {
+        return hadCorruption || hadBadReads || hadDamagedSource;
     }
 
-    /// Whether its disk has ever been unreadable.
-    public boolean hadBadReads() {
-        return hadBadReads;
+    void onOffer(SimulatedServer leader) {
+        hadDamagedSource |= leader.isUp() && leader.running().replica().upkeep().isDamaged();
     }
 
     /// Adds a line about this member to the story, and counts it.

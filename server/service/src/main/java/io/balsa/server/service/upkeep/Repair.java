@@ -135,8 +135,10 @@ final class Repair implements Closeable {
             replacedFiles.incrementAndGet();
             backoffNanos = BACKOFF_MIN_NANOS;
             LOG.info("repaired the revision file {}", file);
-        } else if (outcome.isCleanedElsewhere()) {
-            // The others' files can be used once a checkpoint has their compaction.
+        } else if (outcome.isCleanedElsewhere()
+                || unreadable.stream().allMatch(files.lost()::covers)) {
+            // It can be completed once a checkpoint has the others' compaction, or their
+            // declaration.
             var _ = node.trigger().snapshot();
         } else if (!outcome.isLost()) {
             var why = outcome.problems().isEmpty() ? "no member has them" : outcome.problems();

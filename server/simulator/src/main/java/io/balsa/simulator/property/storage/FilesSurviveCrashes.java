@@ -4,7 +4,6 @@ import io.balsa.raft.node.Consistency;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.property.Property;
-import io.balsa.simulator.world.World;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,10 +11,10 @@ import java.util.List;
 
 /// Unless its disk was corrupted, a member starts with all revision files that its snapshot needs.
 /// It would otherwise fetch them from the others, which hides the loss until all crash together.
-public record FilesSurviveCrashes(World world) implements Property {
+public record FilesSurviveCrashes(SimulatedCluster cluster) implements Property {
     /// Starts observing the starts of a cluster's members.
     public static FilesSurviveCrashes of(SimulatedCluster cluster) {
-        var property = new FilesSurviveCrashes(cluster.world());
+        var property = new FilesSurviveCrashes(cluster);
         cluster.onStart(property::onStart);
         return property;
     }
@@ -33,9 +32,10 @@ public record FilesSurviveCrashes(World world) implements Property {
     }
 
     private void onRestored(SimulatedServer member, List<String> damaged) {
+        var world = cluster.world();
         if (!damaged.isEmpty()) {
             world.count("storage: a start finds a damaged file");
-            if (!member.hadCorruption() && !member.hadBadReads() && !hasMadeRoom(member)) {
+            if (!member.mayLackValues() && !hasMadeRoom(member)) {
                 world.fail(
                         getClass(),
                         "%s has an intact disk, but lacks %s".formatted(member, damaged));

@@ -28,7 +28,7 @@ public record ValuesStayReadable(SimulatedCluster cluster) implements Property {
     private void onUnreadable(CallObserver.Start call, Status status) {
         var member = cluster.memberAt(call.address());
         cluster.world().count("storage: a call fails for an unreadable value");
-        if (member != null && !member.hadCorruption() && !member.hadBadReads()) {
+        if (member != null && !member.mayLackValues()) {
             cluster.world()
                     .fail(
                             getClass(),

@@ -27,6 +27,9 @@ import java.util.Set;
 /// file. Received files may be cleaned further than this member's checkpoint allows, so they wait
 /// under another name until a restore can use them.
 ///
+/// A damaged file is not offered. The receiver then repairs it as a missing one, record by record,
+/// so one bad value keeps no member from catching up.
+///
 /// A member that is far behind may have no space for those while it keeps its own, although most of
 /// their values are dead by now. It then also fetches the further cleaned files that overlap its
 /// own, which come first, and *discards* each own file once durable ones cover it. A discarded file
@@ -55,9 +58,6 @@ final class FileTransfer implements StateFiles {
     @Override
     public Outgoing open() throws IOException {
         synchronized (files.directoryLock) {
-            if (files.list().stream().anyMatch(RevisionFile::isMissing)) {
-                throw new IOException("revision files are missing, and must be repaired first");
-            }
             // Each offer ends the tail, so a receiver that keeps failing would cause ever more
             // files.
             var stored = files.checkpoint().revision();
@@ -69,7 +69,10 @@ final class FileTransfer implements StateFiles {
                 files.endTail();
             }
             files.sync();
-            return new Sender(files.list().stream().filter(RevisionFile::isFinished).toList());
+            return new Sender(
+                    files.list().stream()
+                            .filter(file -> file.isFinished() && !file.isDamaged())
+                            .toList());
         }
     }
 

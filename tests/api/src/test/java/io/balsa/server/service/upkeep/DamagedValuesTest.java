@@ -11,9 +11,11 @@ import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.server.api.etcd.WatchClient;
 import io.balsa.simulator.cluster.SimulatedServer;
+import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.Compare;
 import io.balsa.wire.etcd.DeleteRangeRequest;
 import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.MemberRemoveRequest;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.RequestOp;
@@ -261,6 +263,33 @@ class DamagedValuesTest {
         failToGet(server, 7);
         members.advance(Duration.ofSeconds(20));
         return server;
+    }
+
+    /// Nothing can be committed, and so nothing declared lost, until the follower has caught up.
+    @Test
+    void aValueThatOnlyTheLeaderHadKeepsNoFollowerFromItsSnapshot() throws IOException {
+        var servers = members.three(SETTINGS);
+        var leader = members.leader(servers);
+        var lagging = members.followers(servers).getFirst();
+        var gone = members.followers(servers).getLast();
+        var client = new StoreClient(members, leader);
+        members.advance(Duration.ofSeconds(1));
+        lagging.crash();
+        IntStream.range(0, KEYS).forEach(number -> client.put(key(number), value(number)));
+        var trigger = leader.running().member().node().trigger();
+        trigger.purge(members.await(trigger.snapshot()).index());
+        damage(leader, 7);
+        gone.switchOff();
+
+        lagging.start();
+        members.advance(Duration.ofSeconds(10));
+
+        client.put("other", "value");
+        var removal = MemberRemoveRequest.newBuilder().setID(gone.id().value()).build();
+        var _ = ClusterGrpc.newBlockingStub(members.channel(leader)).memberRemove(removal);
+        members.advance(Duration.ofSeconds(60));
+        assertThatThrownBy(() -> get(lagging, 7)).hasMessageContaining("value is lost");
+        assertThat(get(lagging, 8)).isEqualTo(value(8));
     }
 
     @Test
