@@ -284,7 +284,7 @@ class SnapshotTransferTest {
         return said;
     }
 
-    /// Waits until this many messages of the transfer were sent in vain.
+    /// Waits until this many messages of the transfer were sent.
     private static void awaitProbes(DurableGroup group, int count) throws Exception {
         var said = hearOfSnapshots(group);
         for (var attempt = 0; attempt < count; attempt++) {

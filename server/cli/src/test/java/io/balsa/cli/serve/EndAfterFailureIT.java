@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigReader;
 
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -46,8 +44,15 @@ class EndAfterFailureIT {
     /// The start blocks on a named pipe, in place of a file that it reads once Raft is running.
     @Test
     void exitsWithOneIfItFailsAndGetsSigtermWhileItIsStarting() throws Exception {
-        var ports = FreePorts.choose(2);
-        var settings = settingsOfTwo(1, ports);
+        var settings =
+                Map.of(
+                        "node.node_id", "1",
+                        "node.data_dir", "" + directory.resolve("1"),
+                        "node.listen_addr", "127.0.0.1:0",
+                        "http.listen_addr", "127.0.0.1:0",
+                        "raft.log_segment_bytes", "1048576",
+                        "raft.election_timeout_ms", "5000",
+                        "cluster.bootstrap", "true");
         Server.start(ConfigReader.withoutFile(settings)).close();
         var pipe = directory.resolve("1/revision-times");
         Files.delete(pipe);
@@ -57,25 +62,12 @@ class EndAfterFailureIT {
         try (var member = ServeProcess.start(options.toArray(String[]::new));
                 var _ = Files.newOutputStream(pipe)) {
             failWrites(member);
-            // With a peer there is an election, for which the member must write its vote.
-            try (var _ = Server.start(ConfigReader.withoutFile(settingsOfTwo(2, ports)))) {
-                member.await("member 1 is stopping");
-            }
+            // Its election timeout expires, and it must write its vote.
+            member.await("member 1 is stopping");
             member.terminate();
 
             assertThat(member.exitCode()).isEqualTo(ExitCode.FAILED);
         }
-    }
-
-    private Map<String, String> settingsOfTwo(int id, List<Integer> ports) {
-        return Map.of(
-                "node.node_id", "" + id,
-                "node.data_dir", "" + directory.resolve("" + id),
-                "node.listen_addr", "127.0.0.1:" + ports.get(id - 1),
-                "http.listen_addr", "127.0.0.1:0",
-                "raft.log_segment_bytes", "1048576",
-                "cluster.bootstrap", "" + (id == 1),
-                "cluster.peers", "%d=127.0.0.1:%d".formatted(3 - id, ports.get(2 - id)));
     }
 
     /// The log is no longer read, so every thread that logs blocks.

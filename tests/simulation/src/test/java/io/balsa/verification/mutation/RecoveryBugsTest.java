@@ -30,7 +30,7 @@ class RecoveryBugsTest {
     void findsAMemberThatListensBeforeItHasComparedHistories() throws Exception {
         BUGS.assertFound(
                 PlantedBug.inService(
-                        "a leader with another history may replace the data of a member that starts",
+                        "any leader may replace the data of a member that starts",
                         "health/ReportTransport",
                         new Change("else if (isAdmitted)", "else")));
     }

@@ -22,7 +22,6 @@ import org.slf4j.event.Level;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -245,8 +244,10 @@ final class SnapshotReceiver {
         }
 
         @Override
-        public void write(File file, ByteBuffer bytes) throws IOException {
-            Channels.newChannel(content).write(bytes);
+        public void write(File file, ByteBuffer bytes) {
+            var copy = new byte[bytes.remaining()];
+            bytes.get(copy);
+            content.writeBytes(copy);
         }
 
         @Override

@@ -131,8 +131,9 @@ public final class Salvage {
             for (var i = 0; i < histories.size(); i++) {
                 if (next.conflictsWith(histories.get(i))) {
                     throw new IOException(
-                            ("directories %d and %d of the list have different histories, because a member returned"
-                                            + " with an older copy of its data. Salvage them separately")
+                            ("directories %d and %d of the list have different histories, because"
+                                            + " a member returned with an older copy of its data."
+                                            + " Salvage them separately")
                                     .formatted(i + 1, histories.size() + 1));
                 }
             }

@@ -364,7 +364,7 @@ final class HealthAssessment {
                             Kind.MEMBER_UNREACHABLE,
                             id,
                             "is unreachable at " + state.membership().addresses().get(id),
-                            "Restart it, or check the network. If it runs, its log says why it waits."
+                            "Restart it, or check the network and its log."
                                     + (hasQuorum() ? " If it is lost, replace it." : ""));
             case LAGGING ->
                     add(

@@ -51,7 +51,7 @@ final class LogRepair {
     private @Nullable LogRemains remains;
     private EntryId scannedAt = EntryId.NONE;
 
-    /// Null unless a plan is being carried out.
+    /// Null unless a repair is in progress.
     private @Nullable Run run;
 
     LogRepair(SegmentFiles files, Disk snapshots, Address self) {

@@ -172,7 +172,9 @@ public final class MembershipWorkload implements Workload {
                                                 each.config().name(),
                                                 each.config().node().advertised()))
                         .collect(joining(","));
-        var way = Map.of("cluster.initial_members", list, "cluster.join", "true");
+        var name = machine.config().name(); // As in the list, even if an upgrade renames it.
+        var way =
+                Map.of("cluster.initial_members", list, "cluster.join", "true", "node.name", name);
         join(machine, way, () -> {});
     }
 

@@ -36,9 +36,9 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Writes values, and copies the members' disks now and then. After the plan's faults it stops all
-/// members at once, and harms their disks. An operator then starts them with the same settings:
-/// some of them late, and again whenever one has ended. The power may fail meanwhile.
+/// Writes values, and copies the members' disks. After the plan's faults it stops all members at
+/// once, and harms their disks. An operator then starts them with the same settings: some of them
+/// late, and again whenever one has ended. The power may fail meanwhile.
 public final class RecoveryWorkload implements Workload {
     private static final long PAUSE_MILLIS = 40;
     private static final int PADDING_BYTES_MAX = 150;
