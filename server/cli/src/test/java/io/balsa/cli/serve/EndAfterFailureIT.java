@@ -98,8 +98,10 @@ class EndAfterFailureIT {
 
     /// Makes all file writes of the process fail, and triggers one.
     private static Socket loseTheDisk(ServeProcess member, String client) throws Exception {
+        var socket = post(client, ""); // A write of its own may close the port.
         failWrites(member);
-        return post(client, "value");
+        socket.getOutputStream().write("value".getBytes(ISO_8859_1));
+        return socket;
     }
 
     private static void failWrites(ServeProcess member) throws Exception {
