@@ -220,6 +220,7 @@ public final class SimulatedServer implements FaultTarget {
     /// The real supervisor on this machine, from the start of its process to the end.
     private final class Life implements Supervisor.Machine, Scheduler {
         final Supervisor supervisor = new Supervisor(this, this);
+        final long leadersTerm = leadersTerm();
         final PeerNetwork network =
                 new JoinNetwork(
                         cluster, random.split(), cluster.joinLossRate(), SimulatedServer.this);
@@ -545,6 +546,9 @@ public final class SimulatedServer implements FaultTarget {
             narrate("stops because of bit rot");
             kill();
             world.time().after(RESTART_NANOS, this::start);
+        } else if (isOverruled(cause)) {
+            narrate("stops because a new leader lacks its committed entries");
+            kill();
         } else if (isTooOld(cause)) {
             narrate("exits because it is too old");
             kill();
@@ -553,6 +557,19 @@ public final class SimulatedServer implements FaultTarget {
             violation.initCause(cause);
             world.fail(violation);
         }
+    }
+
+    /// Older copies may be electing a leader just as this member compares histories with them. It
+    /// must then stop, and says why when it is started again.
+    private boolean isOverruled(@Nullable Throwable failure) {
+        return cluster.expectsRefusals()
+                && requireNonNull(life).leadersTerm != leadersTerm()
+                && String.valueOf(failure).contains("committed entries are never truncated");
+    }
+
+    private long leadersTerm() {
+        var leader = cluster.leader();
+        return leader == null ? 0 : leader.state().term();
     }
 
     /// Whether a member has failed because it does not support the cluster version, as it must.

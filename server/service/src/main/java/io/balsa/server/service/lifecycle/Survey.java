@@ -148,9 +148,11 @@ record Survey(
     }
 
     /// Also whether a member has an entry of a later term than `term` in the place of a committed
-    /// one. That becomes a conflict once it is committed too.
+    /// one. That becomes a conflict once it is committed too. Without any response, it cannot tell.
     boolean mayConflict(JoinResponse own, long term) {
-        return !conflicts(own).isEmpty()
+        var hasHistory = own.getCommitted().getIndex() > 1 && own.getMembersCount() > 1;
+        return (hasHistory && from(own.getCluster()).findAny().isEmpty())
+                || !conflicts(own).isEmpty()
                 || from(own.getCluster())
                         .filter(other ->
                                 lists(other, own.getMemberId()) && other.getLast().getTerm() > term)
