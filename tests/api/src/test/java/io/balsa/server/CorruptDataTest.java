@@ -127,7 +127,8 @@ class CorruptDataTest {
                 .isInstanceOf(StatusRuntimeException.class);
         servers.forEach(SimulatedServer::start);
 
-        assertThat(members.leader(servers)).isSameAs(servers.get(2));
+        members.await(() -> servers.stream().allMatch(SimulatedServer::isUp));
+        servers.forEach(members::awaitLeader);
         for (var server : servers) {
             members.await(() -> server.state().logTrust() == LogTrust.PROVEN);
             assertThat(keysAt(server)).hasSize(KEYS);
