@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// What has survived damage to all members, by the account of the simulator, which caused it.
 ///
@@ -118,9 +119,14 @@ public record Disaster(
 
     /// The content of the files in a directory, one character for each byte.
     public static String contentOf(Disk directory) {
+        return contentOf(directory, _ -> true);
+    }
+
+    /// The same, of some files.
+    public static String contentOf(Disk directory, Predicate<String> isIncluded) {
         try {
             var all = new StringBuilder();
-            for (var name : directory.list()) {
+            for (var name : directory.list().stream().filter(isIncluded).toList()) {
                 all.append(contentOf(directory, name)).append('\n');
             }
             return all.toString();

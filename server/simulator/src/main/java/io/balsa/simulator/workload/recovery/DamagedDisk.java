@@ -58,7 +58,7 @@ final class DamagedDisk {
         this.random = random;
         var disk = member.disk();
         disk.powerOn();
-        storeBefore = Disaster.contentOf(member.storeDisk());
+        storeBefore = revisionFiles();
         try (var stores = member.openStores()) {
             var snapshot = stores.snapshots().latest();
             snapshotIndex = snapshot == null ? 0 : snapshot.last().index();
@@ -158,7 +158,7 @@ final class DamagedDisk {
         if (harm == Harm.OLDER_COPY) {
             return Stream.empty(); // It may not know yet that its values were acknowledged.
         }
-        var store = Disaster.contentOf(member.storeDisk());
+        var store = revisionFiles();
         var log = harm == Harm.LOG_RECORD ? "" : Disaster.contentOf(member.disk());
         return revisionsOfKeys.keySet().stream()
                 .filter(key -> !revisions.contains(revisionsOfKeys.get(key)))
@@ -168,14 +168,27 @@ final class DamagedDisk {
                 });
     }
 
+    /// Without the unfinished output of a cleaning, which was never durable.
+    private String revisionFiles() {
+        return Disaster.contentOf(member.storeDisk(), name -> !name.endsWith(".cleaning"));
+    }
+
     private boolean hasEntry(long index) {
         return index > purgedIndex
                 && index <= lastIndex
                 && (index < firstDamaged || index >= endOfDamaged);
     }
 
+    /// Without its snapshot, a member cannot apply the entries whose values its files lack.
+    private boolean hasAll(Set<String> keys) {
+        var files = revisionFiles();
+        return hasAllFiles
+                && (harm != Harm.SNAPSHOT
+                        || keys.stream().map(Disaster::valueOf).allMatch(files::contains));
+    }
+
     /// See [Disaster#isCurable].
-    static boolean isCurable(List<DamagedDisk> all) {
+    static boolean isCurable(List<DamagedDisk> all, Set<String> keys) {
         var quorum = all.stream().filter(each -> each.harm.keepsPromises()).toList();
         if (2 * quorum.size() <= all.size()
                 || all.stream().anyMatch(each -> each.harm == Harm.FORCED)) {
@@ -183,7 +196,7 @@ final class DamagedDisk {
         }
         var snapshot = quorum.stream().mapToLong(each -> each.snapshotIndex).max().orElseThrow();
         var last = quorum.stream().mapToLong(each -> each.lastIndex).max().orElseThrow();
-        var withFiles = quorum.stream().filter(each -> each.hasAllFiles).toList();
+        var withFiles = quorum.stream().filter(each -> each.hasAll(keys)).toList();
         return LongStream.rangeClosed(snapshot + 1, last)
                         .allMatch(index -> quorum.stream().anyMatch(each -> each.hasEntry(index)))
                 && (withFiles.size() > 1

@@ -195,7 +195,7 @@ public final class RecoveryWorkload implements Workload {
                 latest,
                 copies,
                 harms,
-                DamagedDisk.isCurable(disks));
+                DamagedDisk.isCurable(disks, acknowledged.keySet()));
     }
 
     /// A few kinds, so that the same often happens to a majority.
