@@ -73,6 +73,10 @@ public sealed interface Event {
     /// or until a leader makes contact.
     record EntryRequired(EntryId entry) implements Event {}
 
+    /// This durable entry was committed before a restart. The member applies it once it has a
+    /// leader, even if that has purged the entries with which it would compare their logs.
+    record CommitRecalled(EntryId entry) implements Event {}
+
     /// Makes a leader send heartbeats now. Has no effect on other members.
     record HeartbeatRequested() implements Event {}
 

@@ -5,9 +5,14 @@ import static io.balsa.raft.core.Check.check;
 /// Replication on a follower: accepts the leader's log (§5.3).
 final class FollowerReplication {
     private final CoreState state;
+    private EntryId recalled = EntryId.NONE;
 
     FollowerReplication(CoreState state) {
         this.state = state;
+    }
+
+    void recall(EntryId committed) {
+        recalled = committed;
     }
 
     void onAppendEntries(MemberId leader, Message.AppendEntries message) {
@@ -55,6 +60,9 @@ final class FollowerReplication {
         }
         var followerState = follow(leader);
         followerState.onHeartbeat(message);
+        if (recalled.index() > state.commit() && state.log().contains(recalled)) {
+            state.commit(recalled.index());
+        }
         learnCommit(followerState, message.commit());
         var matched = Math.min(followerState.matched(), state.durability().index());
         state.outbox()

@@ -80,6 +80,7 @@ public final class Raft {
             case Event.TransferRequested request -> onTransferRequested(request);
             case Event.ElectionRequested(var preVote) -> election.onRequested(preVote);
             case Event.EntryRequired(var entry) -> state.campaignPolicy().require(entry);
+            case Event.CommitRecalled(var entry) -> followerReplication.recall(entry);
             case Event.HeartbeatRequested() -> onHeartbeatRequested();
             case Event.DiskChanged(var disk) -> onDiskChanged(disk);
             case Event.SwitchesSet(var switches) -> state.set(switches);

@@ -15,7 +15,7 @@ import io.balsa.raft.core.Message.Vote;
 
 import org.junit.jupiter.api.Test;
 
-/// See [Event.EntryRequired].
+/// See [Event.EntryRequired] and [Event.CommitRecalled].
 class RequiredEntryTest {
     private static final EntryId OWN = new EntryId(1, 1);
     private static final EntryId REQUIRED = new EntryId(2, 3);
@@ -63,6 +63,18 @@ class RequiredEntryTest {
 
         assertSupports(OWN, true);
         assertThat(campaigns()).isTrue();
+    }
+
+    @Test
+    void aRecalledEntryIsCommittedOnceThereIsALeaderIfTheLogHasIt() {
+        member.step(new Event.CommitRecalled(new EntryId(2, 1)));
+        member.receive(TWO, new Heartbeat(2, 0, 1));
+        assertThat(member.raft().commitIndex()).isZero();
+
+        member.step(new Event.CommitRecalled(OWN));
+        assertThat(member.raft().commitIndex()).isZero();
+        member.receive(TWO, new Heartbeat(2, 0, 2));
+        assertThat(member.raft().commitIndex()).isEqualTo(OWN.index());
     }
 
     private void assertSupports(EntryId lastEntry, boolean isGranted) {

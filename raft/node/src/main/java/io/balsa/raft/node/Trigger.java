@@ -66,6 +66,13 @@ public final class Trigger {
         requirement.submit();
     }
 
+    /// Tells a member that has restarted which of its entries it had known to be committed. It then
+    /// applies those before a snapshot replaces them.
+    public void recallCommit(EntryId committed) {
+        new OperatorRequest(runningMember.inbox(), () -> new Event.CommitRecalled(committed))
+                .submit();
+    }
+
     /// Makes a leader send heartbeats now.
     public void heartbeat() {
         heartbeat.submit();

@@ -106,6 +106,17 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
         }
     }
 
+    /// Reads the whole latest snapshot of a member that is not running.
+    public static boolean hasIntactSnapshot(Disk snapshots) throws IOException {
+        try (var store = DiskSnapshots.open(snapshots);
+                var latest = store.open()) {
+            return latest != null
+                    && latest.stream().transferTo(OutputStream.nullOutputStream()) >= 0;
+        } catch (CorruptSnapshotException _) {
+            return false;
+        }
+    }
+
     /// The membership that the member starts with; [Membership#NONE] if it has none yet.
     public Membership membership() {
         return membership(log.recovery().log().memberships(), snapshots.latest());

@@ -11,9 +11,9 @@ import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.repair.LogRemains;
+import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.segment.LogRewrite;
-import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.IncomingSnapshot;
 import io.balsa.raft.log.snapshot.MemorySnapshots;
 import io.balsa.raft.log.snapshot.SnapshotId;
@@ -28,7 +28,6 @@ import io.balsa.wire.v1.JoinResponse;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -67,14 +66,11 @@ final class LogRepair {
     /// What a member that is not running has. Verifies its snapshot.
     JoinResponse.Log describeDamaged() throws IOException {
         remains = null;
-        try (var store = DiskSnapshots.open(snapshots);
-                var latest = store.open()) {
-            if (latest != null) {
-                latest.stream().transferTo(OutputStream.nullOutputStream());
-            }
+        try (var store =
+                MemberStores.hasIntactSnapshot(snapshots)
+                        ? DiskSnapshots.open(snapshots)
+                        : new MemorySnapshots()) {
             return describe(EntryId.NONE, store);
-        } catch (CorruptSnapshotException _) {
-            return describe(EntryId.NONE, new MemorySnapshots());
         }
     }
 
@@ -199,7 +195,7 @@ final class LogRepair {
         }
 
         void receive(JoinResponse.Snapshot offered) throws IOException {
-            if (!describeDamaged().hasSnapshot()) {
+            if (!MemberStores.hasIntactSnapshot(snapshots)) {
                 DiskSnapshots.quarantine(snapshots);
             }
             store = DiskSnapshots.open(snapshots);

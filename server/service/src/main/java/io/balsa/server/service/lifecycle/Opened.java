@@ -3,6 +3,7 @@ package io.balsa.server.service.lifecycle;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.files.Checkpoint;
+import io.balsa.kv.store.files.Upkeep;
 import io.balsa.kv.store.snapshot.StateRestoration;
 import io.balsa.raft.core.Ballot;
 import io.balsa.raft.core.EntryId;
@@ -163,6 +164,13 @@ final class Opened {
             repaired.log().write(new LogWrite(ballot, recovered.log().lastIndex(), List.of()));
             close();
             repaired = open(true);
+        }
+    }
+
+    /// Call it before it takes another member's snapshot, which may be older than its files.
+    void keepValues() throws IOException {
+        if (!MemberStores.hasIntactSnapshot(storage.snapshots())) {
+            Upkeep.keepWithoutCheckpoint(storage.revisions());
         }
     }
 

@@ -367,6 +367,9 @@ public final class Supervisor {
                         requireNonNull(stopped().damage()).what());
             }
             requireNonNull(opened).close();
+            if (plan.lender() != null) {
+                opened.keepValues();
+            }
             var repair = requireNonNull(opened.logRepair);
             continueRepair(() -> repair.begin(plan, stopped().identity().cluster()));
         }
@@ -474,6 +477,8 @@ public final class Supervisor {
             }
             var running = machine.start(identity, start.initialMembers(), stores);
             log.follow(running.node()::state);
+            // Its revision files were cut back to its snapshot, and may have had the last copy.
+            running.node().trigger().recallCommit(files.committed());
             var started =
                     new Started(
                             identity,

@@ -114,20 +114,14 @@ final class Recovery {
     /// The complete, intact revisions at the start of a file, up to the checkpoint; null if there
     /// are none. Adds the file to `torn` if something unreadable follows them.
     private @Nullable Candidate cut(FileName name, List<FileName> torn) throws IOException {
-        try (var file = disk.open(name.toString())) {
-            var scan = new Scan(name, file, checkpoint.revision());
-            if (!scan.isComplete) {
-                // Repeated for a table without the records of an incomplete revision.
-                scan = new Scan(name, file, scan.lastRevision);
-            }
-            if (scan.lastRevision < checkpoint.revision() && scan.table.end() < file.size()) {
-                torn.add(name);
-            }
-            return scan.lastRevision < name.first()
-                    ? null
-                    : new Candidate(
-                            name.endingAt(scan.lastRevision), name.toString(), scan.table, false);
+        var scan = Scan.of(disk, name, checkpoint.revision());
+        if (scan.lastRevision < checkpoint.revision() && scan.table.end() < scan.fileBytes) {
+            torn.add(name);
         }
+        return scan.lastRevision < name.first()
+                ? null
+                : new Candidate(
+                        name.endingAt(scan.lastRevision), name.toString(), scan.table, false);
     }
 
     /// Reads records up to a revision, or up to the first that is not intact.
@@ -138,7 +132,18 @@ final class Recovery {
         /// Whether the last record in the table ends its revision.
         boolean isComplete = true;
 
-        Scan(FileName name, DiskFile file, long revisionMax) throws IOException {
+        final long fileBytes;
+
+        /// Its table has no records of an incomplete revision.
+        static Scan of(Disk disk, FileName name, long revisionMax) throws IOException {
+            try (var file = disk.open(name.toString())) {
+                var scan = new Scan(name, file, revisionMax);
+                return scan.isComplete ? scan : new Scan(name, file, scan.lastRevision);
+            }
+        }
+
+        private Scan(FileName name, DiskFile file, long revisionMax) throws IOException {
+            fileBytes = file.size();
             var window = ByteBuffer.allocate((int) Math.min(WINDOW_BYTES, file.size()));
             while (lastRevision < revisionMax) {
                 var start = table.end();
@@ -170,6 +175,22 @@ final class Recovery {
             } catch (IOException _) {
                 return false;
             }
+        }
+    }
+
+    /// See [Upkeep#keepWithoutCheckpoint]. Can be repeated after a crash.
+    static void keepAsReceived(Disk disk) throws IOException {
+        for (var name : FileName.list(disk, TAIL)) {
+            var scan = Scan.of(disk, name, Long.MAX_VALUE);
+            if (scan.lastRevision >= name.first()) {
+                var writer = new RevisionWriter(disk, name, TAIL, scan.table);
+                var file = RevisionFile.growing(name.endingAt(scan.lastRevision), writer);
+                file.finish();
+                file.close();
+            }
+        }
+        for (var name : FileName.list(disk, FINISHED)) {
+            disk.rename(name.toString(), name.with(RECEIVED));
         }
     }
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.LostChanges;
+import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.node.StateFiles;
 import io.balsa.raft.node.metrics.Histogram;
 
@@ -76,6 +77,12 @@ public final class Upkeep implements Closeable {
         this.cache = cache;
         this.cleaner = new Cleaner(files);
         this.transfer = new FileTransfer(files);
+    }
+
+    /// Keeps the files of a stopped member that has lost its checkpoint, as if they had been
+    /// received. A start from an older one would delete those that are cleaned further.
+    public static void keepWithoutCheckpoint(Disk disk) throws IOException {
+        Recovery.keepAsReceived(disk);
     }
 
     /// The size at which a file is finished.

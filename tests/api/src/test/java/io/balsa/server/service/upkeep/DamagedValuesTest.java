@@ -265,6 +265,66 @@ class DamagedValuesTest {
         return server;
     }
 
+    private void snapshotAndPurge(SimulatedServer server) {
+        var trigger = server.running().member().node().trigger();
+        trigger.purge(members.await(trigger.snapshot()).index());
+    }
+
+    /// Its start cuts its files back to its snapshot, and the leader's snapshot replaces its log.
+    @Test
+    void aFollowerThatNeedsASnapshotKeepsTheLastCopyOfAValue() throws IOException {
+        var servers = filled(3);
+        var leader = members.leader(servers);
+        var followers = members.followers(servers);
+        var client = new StoreClient(members, leader);
+        client.put(key(KEYS), value(KEYS));
+        members.advance(Duration.ofSeconds(2));
+        members.stop(followers.getFirst());
+        IntStream.range(KEYS + 1, 2 * KEYS)
+                .forEach(number -> client.put(key(number), value(number)));
+        for (var other : List.of(leader, followers.getLast())) {
+            snapshotAndPurge(other);
+            damage(other, KEYS);
+        }
+        assertThatThrownBy(() -> get(leader, KEYS)).hasMessageContaining("cannot read");
+
+        followers.getFirst().start();
+        members.advance(Duration.ofSeconds(20));
+
+        assertThat(get(leader, KEYS)).isEqualTo(value(KEYS));
+    }
+
+    /// Its files are cleaned further than that snapshot allows.
+    @Test
+    void aMemberThatTakesAnOlderSnapshotKeepsTheLastCopyOfAValue() throws IOException {
+        var servers = filled(3);
+        var leader = members.leader(servers);
+        var lender = members.followers(servers).getFirst();
+        var third = members.followers(servers).getLast();
+        var client = new StoreClient(members, leader);
+        snapshotAndPurge(lender);
+        IntStream.range(8, KEYS).forEach(number -> client.put(key(number), ""));
+        client.compact(client.put("last", ""));
+        members.runUntil(() -> lender.state().log().durableIndex() == leader.state().commitIndex());
+        lender.crash();
+        snapshotAndPurge(leader);
+        members.advance(Duration.ofSeconds(5));
+        List.of(leader, third).forEach(SimulatedServer::crash);
+        lender.disk().powerOn();
+        damage(lender, 7);
+        leader.disk().powerOn();
+        for (var name : leader.disk().list()) {
+            if (name.endsWith(".snapshot") || name.endsWith(".delta")) {
+                leader.disk().delete(name);
+            }
+        }
+
+        List.of(lender, leader).forEach(SimulatedServer::start);
+        members.advance(Duration.ofSeconds(30));
+
+        assertThat(get(leader, 7)).isEqualTo(value(7));
+    }
+
     /// Nothing can be committed, and so nothing declared lost, until the follower has caught up.
     @Test
     void aValueThatOnlyTheLeaderHadKeepsNoFollowerFromItsSnapshot() throws IOException {
@@ -276,8 +336,7 @@ class DamagedValuesTest {
         members.advance(Duration.ofSeconds(1));
         lagging.crash();
         IntStream.range(0, KEYS).forEach(number -> client.put(key(number), value(number)));
-        var trigger = leader.running().member().node().trigger();
-        trigger.purge(members.await(trigger.snapshot()).index());
+        snapshotAndPurge(leader);
         damage(leader, 7);
         gone.switchOff();
 
