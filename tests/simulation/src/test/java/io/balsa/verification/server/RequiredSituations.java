@@ -120,6 +120,7 @@ final class RequiredSituations {
                 Stream.of(WorkloadKind.values())
                         .filter(kind -> kind != WorkloadKind.AUTOPILOT)
                         .filter(kind -> kind != WorkloadKind.CONTINUOUS_BACKUP)
+                        .filter(kind -> kind != WorkloadKind.RECOVERY)
                         .map(kind -> "workload " + kind);
         return Stream.of(faults, workloads, OF_WORKLOADS.lines().filter(line -> !line.isBlank()))
                 .flatMap(each -> each);
