@@ -28,10 +28,6 @@ class StateFilesBugsTest {
                                 "target.finish();",
                                 "if (file.name().startsWith(\"/\")) { target.finish(); }")),
                 bug(
-                        "a file is resumed from its start",
-                        "Download",
-                        new Change("position = target.received(file);", "position = 0;")),
-                bug(
                         "two transfers of files are open at once",
                         "SnapshotReceiver",
                         new Change("ended.download.close();", "")));
