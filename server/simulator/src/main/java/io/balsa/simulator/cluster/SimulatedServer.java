@@ -546,6 +546,11 @@ public final class SimulatedServer implements FaultTarget {
             narrate("stops because of bit rot");
             kill();
             world.time().after(RESTART_NANOS, this::start);
+        } else if (String.valueOf(cause).contains("MiB of disk space are free")
+                && disk().freeBytes() < (1 << 20)) {
+            narrate("stops as a learner because its disk is full");
+            kill();
+            world.time().after(RESTART_NANOS, this::start);
         } else if (isOverruled(cause)) {
             narrate("stops because a new leader lacks its committed entries");
             kill();
