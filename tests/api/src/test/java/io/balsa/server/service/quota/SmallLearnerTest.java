@@ -2,6 +2,7 @@ package io.balsa.server.service.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.balsa.raft.core.MembershipChange.AddLearners;
 import io.balsa.server.StoreClient;
@@ -91,7 +92,8 @@ class SmallLearnerTest {
 
     private void assertStops(SimulatedServer learner, SimulatedServer leader, String remedy) {
         var failure = learner.running().member().failure();
-        assertThatThrownBy(() -> members.advance(Duration.ofSeconds(30)));
+        // The simulator throws for a stop unless it restarts the member, as for a full disk.
+        var _ = catchThrowable(() -> members.await(failure::isDone));
         assertThat(failure.getNow(null)).hasMessageContaining(remedy);
         assertThat(leader.state().membership().isVoter(learner.id())).isFalse();
     }
