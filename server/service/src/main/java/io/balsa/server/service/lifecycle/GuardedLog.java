@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// A log whose committed end is recorded in the [RecoveryFiles], off the write path, and which
 /// gives up no entry before that end without keeping it.
@@ -24,6 +25,8 @@ import java.util.function.Supplier;
 final class GuardedLog implements LogStore {
     private static final Logger LOG = LoggerFactory.getLogger(GuardedLog.class);
 
+    static final int TERM_STARTS_MAX = 32;
+
     private static final int RECORDS_PER_SYNC = 10;
 
     private final LogStore log;
@@ -31,8 +34,8 @@ final class GuardedLog implements LogStore {
     private volatile @Nullable Supplier<RaftState> member;
     private volatile boolean hasDropped;
 
-    /// The first entry that was written in the latest term.
-    private volatile JoinResponse.Entry termStart = Survey.entry(EntryId.NONE);
+    /// The first entries of the latest terms in the log. Only the log's thread replaces it.
+    private volatile List<JoinResponse.Entry> termStarts = List.of();
 
     // Guarded by this.
     private EntryId lastSeen = EntryId.NONE;
@@ -44,9 +47,17 @@ final class GuardedLog implements LogStore {
         this.files = files;
         this.hasDropped = !files.dropped().isEmpty();
         var starts = log.recovery().log().termStarts();
-        if (!starts.isEmpty()) {
-            log.read(starts.getLast().index(), starts.getLast().index(), 1).forEach(this::note);
+        for (var start :
+                starts.subList(Math.max(0, starts.size() - TERM_STARTS_MAX), starts.size())) {
+            if (!files.hasMilestone(start.term())) {
+                log.read(start.index(), start.index(), 1).forEach(this::note);
+            }
         }
+    }
+
+    /// The first entries of the terms that are no milestones yet.
+    List<JoinResponse.Entry> termStarts() {
+        return termStarts.stream().filter(start -> !files.hasMilestone(start.getTerm())).toList();
     }
 
     void follow(Supplier<RaftState> state) {
@@ -80,9 +91,13 @@ final class GuardedLog implements LogStore {
     private void store(EntryId entry, boolean syncs) {
         try {
             if (!files.hasMilestone(entry.term())) {
-                var start = termStart;
-                files.addMilestones(
-                        List.of(start.getTerm() == entry.term() ? start : Survey.entry(entry)));
+                // One entry of its term shows that the log before it is the committed one.
+                var starts =
+                        termStarts().stream()
+                                .filter(start -> start.getIndex() <= entry.index())
+                                .toList();
+                var isSameLog = !starts.isEmpty() && starts.getLast().getTerm() == entry.term();
+                files.addMilestones(isSameLog ? starts : List.of(Survey.entry(entry)));
             }
             files.setCommitted(entry, syncs);
         } catch (IOException failure) {
@@ -123,16 +138,29 @@ final class GuardedLog implements LogStore {
             }
         }
         log.write(write);
-        if (!write.entries().isEmpty()
-                && write.entries().getLast().id().term() > termStart.getTerm()) {
+        var last = termStarts.isEmpty() ? null : termStarts.getLast();
+        if (write.reset() != null) {
+            termStarts = List.of();
+        } else if (isTruncation && last != null && last.getIndex() > write.keepThrough()) {
+            termStarts =
+                    termStarts.stream()
+                            .filter(start -> start.getIndex() <= write.keepThrough())
+                            .toList();
+        }
+        if (!write.entries().isEmpty() && write.entries().getLast().id().term() > lastTerm()) {
             write.entries().forEach(this::note);
         }
     }
 
+    private long lastTerm() {
+        return termStarts.isEmpty() ? 0 : termStarts.getLast().getTerm();
+    }
+
     private void note(Entry entry) {
-        if (entry.id().term() > termStart.getTerm()) {
-            termStart =
-                    Survey.entry(entry.id()).toBuilder().setLeadership(entry.leadership()).build();
+        if (entry.id().term() > lastTerm()) {
+            var start = Survey.entry(entry.id()).toBuilder().setLeadership(entry.leadership());
+            var kept = termStarts.stream().skip(termStarts.size() / TERM_STARTS_MAX);
+            termStarts = Stream.concat(kept, Stream.of(start.build())).toList();
         }
     }
 

@@ -683,7 +683,9 @@ public final class Supervisor {
                             .setMembershipIndex(committed.index())
                             .addAllPredecessors(predecessors);
             if (state.logTrust() == LogTrust.PROVEN && state.membership().isVoter(state.member())) {
-                description.setLast(Survey.entry(state.lastEntry()));
+                description
+                        .setLast(Survey.entry(state.lastEntry()))
+                        .addAllTermStarts(log.termStarts());
             }
             return description.build();
         }

@@ -120,7 +120,9 @@ record Survey(
             addresses(response).forEach(Address::parse);
             response.getMembersList().forEach(member -> MemberId.of(member.getId()));
             var _ = List.of(id(response.getLast()), id(response.getCommitted()));
+
             if (response.getMilestonesCount() > RecoveryFiles.MILESTONES_MAX
+                    || response.getTermStartsCount() > GuardedLog.TERM_STARTS_MAX
                     || response.getLog().getSpansCount() > LogRepair.SPANS_MAX) {
                 return "invalid response: it is too long";
             } else if (response.hasLog()) {
@@ -147,16 +149,21 @@ record Survey(
                 .toList();
     }
 
-    /// Also whether a member has an entry of a later term than `term` in the place of a committed
-    /// one. That becomes a conflict once it is committed too. Without any response, it cannot tell.
+    /// Also whether a member has an entry of `term` or a later one in the place of a committed one.
+    /// That becomes a conflict once it is committed too. Without any response, it cannot tell.
     boolean mayConflict(JoinResponse own, long term) {
         var hasHistory = own.getCommitted().getIndex() > 1 && own.getMembersCount() > 1;
         return (hasHistory && from(own.getCluster()).findAny().isEmpty())
                 || !conflicts(own).isEmpty()
                 || from(own.getCluster())
-                        .filter(other ->
-                                lists(other, own.getMemberId()) && other.getLast().getTerm() > term)
-                        .anyMatch(other -> excludes(other.getLast(), own.getCommitted()));
+                        .filter(other -> lists(other, own.getMemberId()))
+                        .flatMap(other ->
+                                Stream.concat(
+                                        other.getTermStartsList().stream(),
+                                        Stream.of(other.getLast())))
+                        .filter(entry -> entry.getTerm() >= Math.max(term, 1))
+                        .anyMatch(
+                                entry -> knownCommitted(own).anyMatch(its -> excludes(entry, its)));
     }
 
     /// Whether two members of a cluster know different entries to be committed. Raft rules that

@@ -2,13 +2,14 @@ package io.balsa.server.service.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.core.EntryId;
 import io.balsa.wire.v1.JoinResponse;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/// Which of two clusters prevails.
+/// Which of two clusters prevails, and when two histories may conflict.
 class SurveyTest {
     @Test
     void aMemberPrefersItsFormerClusterEvenWithoutALeader() {
@@ -32,6 +33,34 @@ class SurveyTest {
 
         assertPrevails("b", cluster(1, "a").setIsForming(true), forming);
         assertPrevails("b", cluster(3, "a"), forming);
+    }
+
+    @Test
+    void aTermThatBeginsBeforeACommittedEntryMayConflictThoughItsLogIsLonger() {
+        var own = cluster(1, "a").setMemberId(1).setCommitted(entry(2, 100)).build();
+        var leader = cluster(1, "a").setMemberId(2).setLast(entry(3, 120));
+
+        assertThat(surveyOf(leader.clone().addTermStarts(entry(3, 100))).mayConflict(own, 2))
+                .isTrue();
+        assertThat(surveyOf(leader.clone().addTermStarts(entry(3, 101))).mayConflict(own, 2))
+                .isFalse();
+    }
+
+    /// Figure 8 of the Raft paper: term 4 has committed an entry of term 2.
+    @Test
+    void anEntryOfAFormerLeaderDoesNotConflict() {
+        var own = cluster(1, "a").setMemberId(1).setCommitted(entry(2, 100)).build();
+        var former = cluster(1, "a").setMemberId(2).addTermStarts(entry(3, 100));
+
+        assertThat(surveyOf(former).mayConflict(own, 4)).isFalse();
+    }
+
+    private static JoinResponse.Entry entry(long term, long index) {
+        return Survey.entry(new EntryId(term, index));
+    }
+
+    private static Survey surveyOf(JoinResponse.Builder other) {
+        return Survey.NONE.with(List.of(other.build()), List.of(), 0);
     }
 
     private static JoinResponse.Builder cluster(long id, String member) {
