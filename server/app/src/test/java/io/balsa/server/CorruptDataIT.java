@@ -83,6 +83,39 @@ class CorruptDataIT {
         assertThat(keysAt(repaired)).hasSize(2 * KEYS).isEqualTo(keysAt(leader));
     }
 
+    /// A RocksDB log is not restored entry by entry. Without a leader, damaged files are
+    /// quarantined once a member has shown a log that is as long.
+    @Test
+    void theOnlyIntactMemberRepairsTheSnapshotsOfAllOthersWithRocksDb() throws Exception {
+        var settings = members.settingsOfThree();
+        settings.forEach(CorruptDataIT::takeSnapshotsOften);
+        settings.forEach(member -> member.put("storage.log", "rocksdb"));
+        var servers = members.startAll(settings);
+        var leader = TestMembers.leader(servers);
+        put(leader, "key");
+        var last = leader.state().lastEntry().index();
+        for (var server : servers) {
+            TestMembers.await(() ->
+                    server.state().appliedIndex() >= last
+                            && server.state().log().snapshot().index() > 0);
+        }
+        for (var number = 0; number < servers.size(); number++) {
+            if (!servers.get(number).equals(leader)) {
+                servers.get(number).close();
+                var data = Path.of(settings.get(number).get("node.data_dir"));
+                flipAByte(data.resolve("snapshots"), ".snapshot", 4_200);
+            }
+        }
+        leader.close();
+
+        // The last one starts first. A damaged member waits in its start.
+        settings.add(settings.remove(servers.indexOf(leader)));
+        for (var server : members.startAll(settings)) {
+            TestMembers.await(() -> server.state().appliedIndex() >= last);
+            assertThat(keysAt(server)).hasSize(KEYS);
+        }
+    }
+
     private static long place(String suffix) {
         return switch (suffix) {
             case ".delta" -> 10_000;

@@ -15,17 +15,20 @@ import java.nio.ByteBuffer;
 /// @param last the last entry, or `base` if there are none
 record LogState(Ballot ballot, EntryId base, EntryId last) {
     private static final int VERSION = 1;
-    private static final int BYTES = Integer.BYTES + 6 * Long.BYTES;
+    private static final int BYTES = Integer.BYTES + 8 * Long.BYTES;
 
     /// Marks an unproven ballot in its term, and a repairing one in its vote.
     private static final long MARK = Long.MIN_VALUE;
 
     byte[] encoded() {
         var vote = ballot.votedFor() == null ? 0 : ballot.votedFor().value();
+        var lost = ballot.lost() == null ? EntryId.NONE : ballot.lost();
         return ByteBuffer.allocate(BYTES)
                 .putInt(VERSION)
                 .putLong(ballot.unproven() ? ballot.term() | MARK : ballot.term())
                 .putLong(ballot.repairing() ? vote | MARK : vote)
+                .putLong(lost.term())
+                .putLong(lost.index())
                 .putLong(base.term())
                 .putLong(base.index())
                 .putLong(last.term())
@@ -53,8 +56,13 @@ record LogState(Ballot ballot, EntryId base, EntryId last) {
         var term = content.getLong();
         var vote = content.getLong();
         var votedFor = (vote & ~MARK) == 0 ? null : MemberId.of(vote & ~MARK);
-        var lost = (vote & MARK) == 0 ? null : Ballot.UNKNOWN;
-        var ballot = new Ballot(term & ~MARK, votedFor, (term & MARK) != 0, lost);
+        var lost = id(content);
+        var ballot =
+                new Ballot(
+                        term & ~MARK,
+                        votedFor,
+                        (term & MARK) != 0,
+                        (vote & MARK) == 0 ? null : lost);
         return new LogState(ballot, id(content), id(content));
     }
 

@@ -4,6 +4,7 @@ import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
 import io.balsa.raft.core.Ballot;
 import io.balsa.raft.core.EntryId;
+import io.balsa.raft.log.CorruptLogException;
 import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.LogFiles;
@@ -94,11 +95,20 @@ public final class RocksLogFiles implements LogFiles {
     public void replace() throws IOException {
         UnusableMarkerFile.check(FileDisk.open(directory));
         FileDisk.deleteDirectory(directory.resolve(OLD));
-        create(ballot().withCorruption(Ballot.UNKNOWN));
+        create(ballotAfterLoss());
         // Of two corrupt logs the first is kept: the second one's content came from other members.
         move(DATABASE, Files.exists(directory.resolve(QUARANTINED)) ? OLD : QUARANTINED);
         move(NEW, DATABASE);
         FileDisk.deleteDirectory(directory.resolve(OLD));
+    }
+
+    /// A log that has only lost its snapshot knows where it ends.
+    private Ballot ballotAfterLoss() throws IOException {
+        try (var log = open()) {
+            return log.recovery().ballot().withCorruption(log.recovery().log().lastEntry());
+        } catch (CorruptLogException _) {
+            return ballot().withCorruption(Ballot.UNKNOWN);
+        }
     }
 
     /// The ballot of the corrupt log, if it can be read. It may be stale, and so may the end of the

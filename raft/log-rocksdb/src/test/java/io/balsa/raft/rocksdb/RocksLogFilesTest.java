@@ -143,20 +143,28 @@ class RocksLogFilesTest {
         assertThat(log.recovery().log().isEmpty()).isTrue();
     }
 
+    private EntryId lastEntry() throws IOException {
+        try (var log = files.open()) {
+            return log.recovery().log().lastEntry();
+        }
+    }
+
     @Test
-    void keepsTheBallotIfItCanBeRead() throws IOException {
+    void keepsTheBallotAndTheEndIfTheyCanBeRead() throws IOException {
+        var last = lastEntry();
         files.replace();
         try (var log = files.open()) {
-            assertNew(log, BALLOT.withCorruption(Ballot.UNKNOWN));
+            assertNew(log, BALLOT.withCorruption(last));
         }
     }
 
     @Test
     void remembersTheLossIfACrashInterruptsTheReplacement() throws IOException {
+        var last = lastEntry();
         files.replace();
         Files.move(database(), directory.resolve("log/database.new"));
         try (var log = files.open()) {
-            assertNew(log, BALLOT.withCorruption(Ballot.UNKNOWN));
+            assertNew(log, BALLOT.withCorruption(last));
         }
     }
 
