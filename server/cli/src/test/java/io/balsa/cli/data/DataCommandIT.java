@@ -442,7 +442,9 @@ class DataCommandIT {
         var segment = Path.of(data, "log", "0000000001.log");
         flipABit(segment, Files.readString(segment, ISO_8859_1).indexOf("damaged"));
 
-        assertThat(salvage(data)).contains("have made up for the writes up to revision 6");
+        assertThat(salvage(data))
+                .contains("have made up for the writes up to revision 6")
+                .contains("the history before revision 5");
         assertThat(salvaged()).contains("again", "new").doesNotContain("old");
     }
 

@@ -271,7 +271,7 @@ public final class Salvage {
     }
 
     /// Makes up for missing entries, as far as the revision files have their writes. That can be
-    /// done only once, because the revisions differ from there on.
+    /// done only once, because the revisions may differ from there on.
     private void bridge(long lastMissing, SalvagedLog log, List<Source> sources)
             throws IOException {
         var entries = "log entries %d to %d".formatted(last.index() + 1, lastMissing);
@@ -289,11 +289,26 @@ public final class Salvage {
             if (lastPut != null && lastPut.modRevision() > before) {
                 skipWrites(log, lastEntryWith(lastPut, log));
             }
-            files.changedAfter(before).forEach(this::write);
+            for (var change : files.changedAfter(before)) {
+                skipTo(change.modRevision() - 1);
+                write(change);
+            }
+            skipTo(files.revision());
             missing.add(
                     ("%s. The revision files have made up for the writes up to revision %d;"
                                     + " later entries may have had other results")
                             .formatted(entries, Math.max(before, files.revision())));
+            if (store.compactedRevision() > before) {
+                missing.add("the history before revision " + store.compactedRevision());
+            }
+        }
+    }
+
+    /// Leaves out overwritten changes. Clients have seen their revisions, which must not be used
+    /// again.
+    private void skipTo(long revision) {
+        if (revision > store.revision()) {
+            var _ = store.apply(last, CommandFormat.encode(new Command.BumpRevision(revision)));
         }
     }
 
