@@ -111,7 +111,7 @@ class CorruptDataTest {
 
     /// Two of three members are corrupt in different ways. The third is intact and has all data.
     @Test
-    void theOnlyIntactMemberRepairsAllOthers() throws IOException {
+    void aDamagedMajorityRecoversOnceTheIntactMemberStarts() throws IOException {
         var servers = members.three();
         put(members.leader(servers), "key");
         members.await(() ->

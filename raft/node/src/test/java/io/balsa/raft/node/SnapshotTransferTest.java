@@ -296,7 +296,8 @@ class SnapshotTransferTest {
     private static void assertIsTheRest(Collection<PeerMessage> said) {
         assertThat(said)
                 .filteredOn(Block.class::isInstance)
-                .isNotEmpty()
-                .allMatch(block -> ((Block) block).request().position() >= 100_000);
+                .extracting(block -> ((Block) block).request().position())
+                .allMatch(position -> position >= 100_000)
+                .anyMatch(position -> position <= STOP);
     }
 }

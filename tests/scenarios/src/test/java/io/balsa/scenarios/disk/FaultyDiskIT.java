@@ -1,7 +1,6 @@
 package io.balsa.scenarios.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
@@ -52,7 +51,7 @@ class FaultyDiskIT {
     private static final int LARGE_KEYS = 600;
 
     /// Of the size of [#LARGE_KEY].
-    private static final int VALUES = 120;
+    private static final int VALUES = USES_ROCKSDB ? 900 : 120;
 
     private static final int FILE_BYTES = 2 << 20;
 
@@ -150,10 +149,9 @@ class FaultyDiskIT {
 
     /// Fills more than half of each disk with values. Returns the leader.
     private MemberProcess startMostlyFull(int size) throws Exception {
-        assumeFalse(USES_ROCKSDB, "RocksDB needs a larger disk");
         start(
                 size,
-                96,
+                VALUES * 4 / 5,
                 member ->
                         member.set("storage.file_bytes", FILE_BYTES)
                                 .set("snapshot.bytes_max", 2 * FILE_BYTES)

@@ -40,6 +40,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -200,6 +201,23 @@ class TransferTest {
         group.pass(SECOND / 2);
 
         assertThat(group.sentBytes(SNAPSHOT)).isEqualTo(3 * 400);
+    }
+
+    @Test
+    void reportsExactlyWhatHasArrivedAndWakesUpForTheTimeout() {
+        limitLeader(LIMITS.withChunkTimeout(Duration.ofMillis(700)));
+        group.copies =
+                sent ->
+                        sent.message() instanceof Block block && block.request().position() >= 4_000
+                                ? 0
+                                : 1;
+        leader.sendTo(follower);
+
+        group.pass(SECOND / 10);
+
+        assertThat(arrived(follower)).isEqualTo(4_000);
+        assertThat(leader.sender.run(group.now))
+                .isBetween(7 * SECOND / 10, group.now + 7 * SECOND / 10);
     }
 
     /// The last block of each window waits for longer than the timeout.
