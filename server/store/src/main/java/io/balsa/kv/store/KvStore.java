@@ -51,6 +51,7 @@ import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.StateHash;
 import io.balsa.kv.store.model.StoreCounters;
 import io.balsa.kv.store.model.ValueAddress;
@@ -66,6 +67,7 @@ import io.balsa.kv.store.snapshot.StateHeader;
 import io.balsa.kv.store.snapshot.StateMerger;
 import io.balsa.kv.store.snapshot.StateRestoration;
 import io.balsa.kv.store.txn.QueryExecution;
+import io.balsa.kv.store.txn.RebuiltResponse;
 import io.balsa.kv.store.txn.ReplayExecution;
 import io.balsa.kv.store.txn.WriteCheck;
 import io.balsa.kv.store.txn.WriteExecution;
@@ -122,9 +124,9 @@ import java.util.stream.Stream;
 ///
 /// Values are on disk. A result is returned directly only if all its values are cached; otherwise
 /// it is deferred. The apply thread reads the disk only for a command whose outcome depends on a
-/// value that is not cached: a value compare, a put that keeps the value, or a response that a
-/// session stores. If it cannot read one, [#apply] throws [UnavailableException] before any change,
-/// unless the log has declared that value lost: then every member rejects the command.
+/// value that is not cached: a value compare, or a put that keeps the value. If it cannot read one,
+/// [#apply] throws [UnavailableException] before any change, unless the log has declared that value
+/// lost: then every member rejects the command.
 ///
 /// ## Crashes
 ///
@@ -157,7 +159,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     private static final long DELTA_REVISION_BYTES = 64;
 
     /// Increment whenever the digest of an unchanged state changes.
-    private static final int DIGEST_FORMAT = 8;
+    private static final int DIGEST_FORMAT = 9;
 
     private final RevisionFiles files;
     private final Upkeep upkeep;
@@ -301,7 +303,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
 
     /// See [WriteCheck#keysMax].
     public long keysMax(Execute command, long newKeys) {
-        var check = new WriteCheck(store.now(), _ -> true, command.limits(), isStored(command));
+        var check = new WriteCheck(store.now(), _ -> true, command.limits());
         return Math.min(
                 check.keysMax(command.operation(), newKeys), command.limits().transactionKeysMax());
     }
@@ -314,8 +316,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                 leasesOf(command.operation())
                         .filter(store.leases()::isLive)
                         .collect(Collectors.toSet());
-        var check =
-                new WriteCheck(store.freeze(), live::contains, command.limits(), isStored(command));
+        var check = new WriteCheck(store.freeze(), live::contains, command.limits());
         return () -> check.problem(command.operation());
     }
 
@@ -330,12 +331,32 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
 
     private LazyResult execute(String owner, Execute command) {
         try {
-            var result = sessions.applyOnce(owner, command, revision(), () -> executeNew(command));
-            return ValueLoading.of(result);
+            var serial = command.sessionSerial();
+            return ValueLoading.of(
+                    serial == null
+                            ? executeNew(command, execution(command))
+                            : executeOnce(owner, command, serial));
         } catch (UnavailableException unavailable) {
             isWaitingForValue = true;
             throw unavailable;
         }
+    }
+
+    private LazyResult executeOnce(String owner, Execute command, SessionSerial serial) {
+        var operation = command.operation();
+        var first = sessions.retry(owner, serial);
+        if (first != null) {
+            return RebuiltResponse.of(operation, first, command.limits(), store);
+        }
+        var isWrite = !operation.isReadOnly();
+        var problem = sessions.problem(owner, serial, isWrite);
+        if (problem != null) {
+            return new Rejected(revision(), problem);
+        }
+        var execution = execution(command);
+        var result = executeNew(command, execution);
+        sessions.remember(owner, serial, isWrite, execution.outcome(operation, result), revision());
+        return result;
     }
 
     /// Whether the next command needs a value that this member cannot read. Thread-safe.
@@ -348,7 +369,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         return principal instanceof Principal.User(var name, _) ? name : "";
     }
 
-    private LazyResult executeNew(Execute command) {
+    private LazyResult executeNew(Execute command, WriteExecution execution) {
         var problem = CommandRules.problem(command.operation(), Integer.MAX_VALUE);
         if (problem == null && !hasCapacityFor(command)) {
             problem = space.noSpace();
@@ -356,7 +377,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         if (problem != null) {
             return new Rejected(revision(), problem);
         }
-        var outcome = execution(command).run(command.operation());
+        var outcome = execution.run(command.operation());
         store.commit();
         return outcome;
     }
@@ -366,12 +387,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     }
 
     private WriteExecution execution(Execute command) {
-        return new WriteExecution(store, command.limits(), isStored(command));
-    }
-
-    /// Whether a session stores the response in the replicated state.
-    private static boolean isStored(Execute command) {
-        return command.sessionSerial() != null;
+        return new WriteExecution(store, command.limits());
     }
 
     private KvResult compact(long revision) {
@@ -549,7 +565,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         space.compareWithQuota();
     }
 
-    /// The digest of the latest key-values, revisions, leases, users and stored session responses.
+    /// The digest of the latest key-values, revisions, leases, users and the outcomes in sessions.
     @Override
     public StateDigest stateDigest() {
         var written = StateHash.mix(store.latest().digest(), revision());

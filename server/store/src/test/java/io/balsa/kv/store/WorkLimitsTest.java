@@ -3,13 +3,11 @@ package io.balsa.kv.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.store.codec.CommandFormat;
-import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.Compare.Relation;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KvResult;
-import io.balsa.kv.store.model.KvResult.DeleteResult;
 import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.KvResult.TxnResult;
@@ -121,14 +119,6 @@ class WorkLimitsTest {
     }
 
     @Test
-    void theCostOfATransactionIncludesTheKeysUpToTheLimitOfARange() {
-        var txn = txn(RangeQuery.of(KeyRange.ALL).limited(KEYS), 1);
-
-        assertThat(store.keysMax(new Command.Execute(txn, null, WorkLimits.DEFAULT), 0))
-                .isGreaterThan(KEYS);
-    }
-
-    @Test
     void largeValuesCostNothingIfOnlyTheirKeysAreNeeded() {
         var large = KeyRange.prefix(Bytes.of("large/"));
         apply(
@@ -197,17 +187,6 @@ class WorkLimitsTest {
         assertThat(apply(txn, new WorkLimits(500))).isInstanceOf(TxnResult.class);
     }
 
-    @Test
-    void onlyAResponseThatASessionStoresIsLimitedInSize() {
-        var key = Bytes.of("long");
-        apply(new Put(key, Bytes.owning(new byte[1 << 20]), false), WorkLimits.DEFAULT);
-        var txn = txn(RangeQuery.of(KeyRange.of(key)), 70);
-
-        assertThat(applyInSession(txn))
-                .isEqualTo(new Rejected(store.revision(), Problem.RESPONSE_TOO_LARGE));
-        assertThat(apply(txn, WorkLimits.DEFAULT)).isInstanceOf(TxnResult.class);
-    }
-
     /// Otherwise a 2 KB request could keep every member busy for seconds.
     @Test
     void filteredKeysStillCount() {
@@ -219,36 +198,10 @@ class WorkLimitsTest {
     }
 
     @Test
-    void whatATransactionPutsCountsAsOftenAsItReadsIt() {
-        var put = new Put(Bytes.of("new"), Bytes.owning(new byte[1 << 20]), false);
-        var operations = new ArrayList<Operation>(List.of(put));
-        operations.addAll(Collections.nCopies(70, RangeQuery.of(KeyRange.of(put.key()))));
-        var txn = new Txn(List.of(), operations, List.of());
-
-        assertThat(applyInSession(txn))
-                .isEqualTo(new Rejected(store.revision(), Problem.RESPONSE_TOO_LARGE));
-        assertThat(apply(txn, WorkLimits.DEFAULT)).isInstanceOf(TxnResult.class);
-    }
-
-    @Test
     void onlyKeysUpToTheLimitOfARangeCount() {
         var first = RangeQuery.of(KeyRange.ALL).limited(2);
 
         assertThat(apply(txn(first, 1), new WorkLimits(10))).isInstanceOf(TxnResult.class);
-    }
-
-    @Test
-    void aDeleteWhoseResponseASessionCannotStoreDeletesNothing() {
-        var value = Bytes.owning(new byte[1 << 20]);
-        for (var i = 0; i < 64; i++) {
-            apply(new Put(Bytes.of("long" + i), value, false), WorkLimits.DEFAULT);
-        }
-        var delete = new DeleteRange(KeyRange.ALL, true);
-
-        assertThat(applyInSession(delete))
-                .isEqualTo(new Rejected(store.revision(), Problem.RESPONSE_TOO_LARGE));
-        assertThat(((DeleteResult) apply(delete, WorkLimits.DEFAULT)).previous().size())
-                .isEqualTo(KEYS + 64);
     }
 
     @Test
@@ -259,16 +212,6 @@ class WorkLimitsTest {
                 .isEqualTo(new Rejected(store.revision(), Problem.TOO_MANY_KEYS));
         assertThat(store.read(txn, new WorkLimits(4 * KEYS)).result())
                 .isInstanceOf(TxnResult.class);
-    }
-
-    /// Every member computes and stores it, so it may visit only an eighth of the keys.
-    @Test
-    void aResponseStoredInASessionCostsMore() {
-        var sessionSerial = new SessionSerial(Bytes.of("s"), 1, true, 0);
-        var command = CommandFormat.encode(txn(LATEST, 1), sessionSerial, new WorkLimits(2 * KEYS));
-
-        assertThat(apply(store, command).result())
-                .isEqualTo(new Rejected(store.revision(), Problem.TOO_MANY_KEYS));
     }
 
     /// Otherwise its cost would be unbounded.
@@ -283,11 +226,6 @@ class WorkLimitsTest {
 
         assertThat(apply(store, ByteBuffer.wrap(unlimited)).result())
                 .isEqualTo(new Rejected(store.revision(), Problem.MALFORMED_COMMAND));
-    }
-
-    private KvResult applyInSession(Operation command) {
-        var serial = new SessionSerial(Bytes.of("s"), 1, true, 0);
-        return apply(store, CommandFormat.encode(command, serial)).result();
     }
 
     private KvResult apply(Operation command, WorkLimits limits) {

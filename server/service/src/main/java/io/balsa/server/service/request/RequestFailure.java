@@ -1,6 +1,7 @@
 package io.balsa.server.service.request;
 
 import io.balsa.kv.store.SizeViolation;
+import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.core.ChangeRejection;
@@ -68,6 +69,18 @@ public final class RequestFailure extends Exception {
     public static RequestFailure of(Problem problem) {
         return new RequestFailure(
                 FailureCategory.of(problem), problem.message(), Outcome.REJECTED, problem);
+    }
+
+    /// Like [#of(Problem)], for the result of a command.
+    public static RequestFailure of(Rejected rejected) {
+        var problem = rejected.problem();
+        if (problem != Problem.RESPONSE_GONE) {
+            return of(problem);
+        }
+        var message =
+                "the request was applied at revision %d, but %s"
+                        .formatted(rejected.revision(), problem.message());
+        return new RequestFailure(FailureCategory.of(problem), message, Outcome.UNKNOWN, problem);
     }
 
     /// The failure of a request that needs a value from a damaged block.

@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /// Rejects commands that the store would reject, before they are proposed.
 ///
@@ -121,23 +120,16 @@ record PreProposalCheck(
 
     /// The check costs a thread hop, so most writes skip it.
     private boolean isWorthChecking() {
-        return !(command instanceof Command.Execute(var operation, var serial, _))
+        return !(command instanceof Command.Execute(var operation, _, _))
                 || store.isFull()
                 || !isAlwaysPossible(operation)
-                || (needsValues(operation, serial != null) && store.mayLackValues());
+                || (comparesValues(operation) && store.mayLackValues());
     }
 
     /// If no member could read such a value, none could apply the command, or any after it.
-    private static boolean needsValues(Operation operation, boolean isStored) {
-        return switch (operation) {
-            case Operation.Put put -> isStored && put.previous();
-            case Operation.DeleteRange delete -> isStored && delete.previous();
-            case RangeQuery _ -> isStored;
-            case Operation.Txn(var compares, var success, var failure) ->
-                    compares.stream().anyMatch(Compare.OfValue.class::isInstance)
-                            || Stream.concat(success.stream(), failure.stream())
-                                    .anyMatch(each -> needsValues(each, isStored));
-        };
+    private static boolean comparesValues(Operation operation) {
+        return operation instanceof Operation.Txn txn
+                && txn.compares().stream().anyMatch(Compare.OfValue.class::isInstance);
     }
 
     private static boolean isAlwaysPossible(Operation operation) {

@@ -530,8 +530,8 @@ public final class ReplicatedStore {
 
     private static void complete(
             CompletableFuture<StoreResult> response, EntryId at, KvResult result) {
-        if (result instanceof Rejected(_, var problem)) {
-            response.completeExceptionally(RequestFailure.of(problem));
+        if (result instanceof Rejected rejected) {
+            response.completeExceptionally(RequestFailure.of(rejected));
         } else {
             response.complete(new StoreResult(at, result));
         }

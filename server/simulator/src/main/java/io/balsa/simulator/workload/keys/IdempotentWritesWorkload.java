@@ -44,7 +44,7 @@ public final class IdempotentWritesWorkload implements Workload {
             context.cluster()
                     .limitSessions(
                             new SessionLimits(
-                                    sessionsMax, usual.responsesMax(), usual.responseBytesMax()));
+                                    sessionsMax, usual.outcomesMax(), usual.outcomeBytesMax()));
         }
     }
 

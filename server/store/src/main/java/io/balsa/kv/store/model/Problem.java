@@ -16,9 +16,6 @@ public enum Problem {
             Category.INVALID,
             "transaction visits too many keys: use smaller ranges, or read"
                     + " outside the transaction"),
-    /// More than [SessionLimits#STORED_RESPONSE_BYTES_MAX], in an idempotent write.
-    RESPONSE_TOO_LARGE(
-            Category.INVALID, "response is too large for an idempotent write: use a smaller range"),
     /// [Quota#bytes] is reached.
     STORE_FULL(NoSpaceCause.STORE),
     /// [Quota#indexBytes] is reached.
@@ -60,8 +57,8 @@ public enum Problem {
     /// The session was never opened or has been evicted. This attempt was not applied; an earlier
     /// one may have been.
     SESSION_UNKNOWN(Category.SESSION_LOST, "session is unknown or has expired: open a new one"),
-    /// The response for this serial has been discarded. This attempt was not applied; an earlier
-    /// one may have been.
+    /// The outcome for this serial has been discarded. This attempt was not applied; an earlier one
+    /// may have been.
     SERIAL_FORGOTTEN(Category.SESSION_LOST, "serial is too far behind in its session"),
     /// The store cannot tell whether this write belongs to an evicted session. This attempt was not
     /// applied; an earlier one may have been.
@@ -69,6 +66,11 @@ public enum Problem {
             Category.SESSION_LOST,
             "too many sessions have expired to recognize a retry: send new writes with"
                     + " seen_revision, a recent revision of the store"),
+    /// An earlier attempt was applied, at the revision of the result. The key-values that its
+    /// response had are compacted, or too expensive to find.
+    RESPONSE_GONE(Category.SESSION_LOST, "its response is no longer in the history: read the keys"),
+    /// An earlier command with this serial had other keys or operations.
+    SERIAL_REUSED(Category.INVALID, "serial was used for another request: use a new one"),
     /// The log entry is not a valid command.
     MALFORMED_COMMAND(Category.UNREADABLE_COMMAND, "command is malformed"),
     /// The log entry uses a command format that this version of Balsa does not support.

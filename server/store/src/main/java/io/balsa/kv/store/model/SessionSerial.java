@@ -8,9 +8,10 @@ package io.balsa.kv.store.model;
 ///
 /// **Guarantee.** Of all copies of a command that one user sends with the same session, serial and
 /// `seenRevision`, at most one changes the store, however late they arrive and whatever has been
-/// evicted ([SessionLimits]). The others receive the first response, or are rejected with a problem
-/// of category `SESSION_LOST`, which leaves the outcome of earlier copies unknown. The guarantee
-/// ends when the user is deleted or the store is restored from a backup.
+/// evicted ([SessionLimits]). The others receive the first response, which is rebuilt from the
+/// history, or [Problem#RESPONSE_GONE] after a compaction. Any other problem of category
+/// `SESSION_LOST` leaves the outcome of earlier copies unknown. The guarantee ends when the user is
+/// deleted or the store is restored from a backup.
 ///
 /// **After an eviction** the store must distinguish new sessions from old ones in bounded memory.
 ///
@@ -25,7 +26,7 @@ package io.balsa.kv.store.model;
 /// @param session the name of the client's session, 1 to [#SESSION_BYTES_MAX] bytes
 /// @param serial the command's sequence number in the session, from 0 to `Long.MAX_VALUE - 1`
 /// @param opens whether to create the session if it is unknown
-/// @param acknowledgedBelow the store may discard the responses of lower serials
+/// @param acknowledgedBelow the store may discard the outcomes of lower serials
 /// @param seenRevision a revision that the store had reached before the first copy of the command
 ///   was sent, or 0
 public record SessionSerial(

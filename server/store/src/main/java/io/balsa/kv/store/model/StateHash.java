@@ -23,11 +23,11 @@ public final class StateHash {
         return mix(mix(hash, keyValue.version()), keyValue.lease());
     }
 
-    /// The hash of a response stored in a session.
-    public static long of(Bytes session, long serial, KvResult response) {
+    /// The hash of a name and a number.
+    public static long of(Bytes name, long number) {
         var checksum = new CRC32C();
-        session.addTo(checksum);
-        return mix(mix(checksum.getValue(), serial), response.revision());
+        name.addTo(checksum);
+        return mix(checksum.getValue(), number);
     }
 
     public static long mix(long before, long next) {

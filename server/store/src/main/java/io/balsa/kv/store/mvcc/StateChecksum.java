@@ -4,19 +4,8 @@ import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.kv.store.model.KvResult;
-import io.balsa.kv.store.model.KvResult.AuthResult;
-import io.balsa.kv.store.model.KvResult.CompactResult;
-import io.balsa.kv.store.model.KvResult.DeleteResult;
-import io.balsa.kv.store.model.KvResult.LeaseResult;
-import io.balsa.kv.store.model.KvResult.PutResult;
-import io.balsa.kv.store.model.KvResult.RangeResult;
-import io.balsa.kv.store.model.KvResult.Rejected;
-import io.balsa.kv.store.model.KvResult.SettingResult;
-import io.balsa.kv.store.model.KvResult.TxnResult;
 
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.zip.CRC32C;
 
 /// A checksum over state. Contents are length-prefixed, so that shifted field boundaries change it.
@@ -68,44 +57,5 @@ public final class StateChecksum {
         number(lease.ttlMillis());
         number(lease.remainingMillis());
         number(lease.renewals());
-    }
-
-    public void result(KvResult result) {
-        number(result.revision());
-        switch (result) {
-            case PutResult(_, var previous) -> {
-                number('p');
-                keyValues(previous == null ? List.of() : List.of(previous));
-            }
-            case DeleteResult(_, var deleted, var previous) -> {
-                number('d');
-                number(deleted);
-                keyValues(previous);
-            }
-            case RangeResult(_, var keyValues, var more, var count) -> {
-                number(more ? 'm' : 'r');
-                number(count);
-                keyValues(keyValues);
-            }
-            case TxnResult(_, var succeeded, var results) -> {
-                number(succeeded ? 's' : 'f');
-                number(results.size());
-                results.forEach(this::result);
-            }
-            case CompactResult _ -> number('c');
-            case AuthResult _ -> number('a');
-            case SettingResult _ -> number('q');
-            case LeaseResult(_, var ttlMillis) -> {
-                number('l');
-                number(ttlMillis.size());
-                ttlMillis.forEach(this::number);
-            }
-            case Rejected(_, var problem) -> bytes(Bytes.of(problem.name()));
-        }
-    }
-
-    private void keyValues(List<KeyValue> keyValues) {
-        number(keyValues.size());
-        keyValues.forEach(this::keyValue);
     }
 }

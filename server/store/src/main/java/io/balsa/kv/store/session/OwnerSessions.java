@@ -1,7 +1,7 @@
 package io.balsa.kv.store.session;
 
 import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.Outcome;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.StateHash;
@@ -23,11 +23,11 @@ final class OwnerSessions {
 
     // These three are ordered from the least to the most recently used.
     private final SequencedMap<Bytes, SessionState> sessions = new LinkedHashMap<>();
-    private final SequencedSet<SessionState> withResponses = new LinkedHashSet<>();
+    private final SequencedSet<SessionState> withOutcomes = new LinkedHashSet<>();
     private final SequencedSet<Bytes> tombstones = new LinkedHashSet<>();
 
     private Evicted evicted = Evicted.NOTHING;
-    private long responseBytes;
+    private long outcomeBytes;
     private long digest;
 
     OwnerSessions(String owner) {
@@ -44,7 +44,7 @@ final class OwnerSessions {
             session.writes = each.writes();
             session.floor = each.floor();
             sessions.put(session.name, session);
-            each.responses().forEach((serial, response) -> remember(session, serial, response));
+            each.outcomes().forEach((serial, outcome) -> remember(session, serial, outcome));
         }
     }
 
@@ -61,21 +61,21 @@ final class OwnerSessions {
         return tombstones.size();
     }
 
-    long responseBytes() {
-        return responseBytes;
+    long outcomeBytes() {
+        return outcomeBytes;
     }
 
     long digest() {
         return digest;
     }
 
-    /// The stored response to a command, or null.
-    @Nullable KvResult response(SessionSerial serial) {
+    /// The stored outcome to a command, or null.
+    @Nullable Outcome outcome(SessionSerial serial) {
         var session = sessions.get(serial.session());
-        return session == null ? null : session.responses.get(serial.serial());
+        return session == null ? null : session.outcomes.get(serial.serial());
     }
 
-    /// Why a command without a stored response must not be applied, or null.
+    /// Why a command without a stored outcome must not be applied, or null.
     @Nullable Problem problem(SessionSerial serial, boolean isWrite) {
         var session = sessions.get(serial.session());
         if (session == null && (!serial.opens() || tombstones.contains(serial.session()))) {
@@ -94,15 +94,15 @@ final class OwnerSessions {
         return serial.seenRevision() < before.revision() ? Problem.SESSION_UNKNOWN : null;
     }
 
-    /// Opens a session or marks it most recently used, and discards the responses that its client
+    /// Opens a session or marks it most recently used, and discards the outcomes that its client
     /// has acknowledged.
     SessionState use(SessionSerial serial) {
         var session =
                 sessions.computeIfAbsent(serial.session(), name -> new SessionState(name, evicted));
         sessions.putLast(session.name, session);
         forgetBelow(session, Math.min(serial.acknowledgedBelow(), serial.serial()));
-        if (!session.responses.isEmpty()) {
-            withResponses.addLast(session);
+        if (!session.outcomes.isEmpty()) {
+            withOutcomes.addLast(session);
         }
         return session;
     }
@@ -112,34 +112,35 @@ final class OwnerSessions {
         session.writes = new Writes(revision, needsTombstone);
     }
 
-    void remember(SessionState session, long serial, KvResult response) {
-        session.responses.put(serial, response);
-        withResponses.addLast(session);
-        responseBytes += ResultSize.of(response);
-        digest += hash(session, serial, response);
+    void remember(SessionState session, long serial, Outcome outcome) {
+        session.outcomes.put(serial, outcome);
+        withOutcomes.addLast(session);
+        outcomeBytes += outcome.heapBytes();
+        digest += hash(session, serial, outcome);
     }
 
     /// Raises the floor of a session.
     void forgetBelow(SessionState session, long serial) {
         session.floor = Math.max(session.floor, serial);
-        while (!session.responses.isEmpty() && session.responses.firstKey() < session.floor) {
-            var forgotten = session.responses.pollFirstEntry();
-            responseBytes -= ResultSize.of(forgotten.getValue());
+        while (!session.outcomes.isEmpty() && session.outcomes.firstKey() < session.floor) {
+            var forgotten = session.outcomes.pollFirstEntry();
+            outcomeBytes -= forgotten.getValue().heapBytes();
             digest -= hash(session, forgotten.getKey(), forgotten.getValue());
         }
-        if (session.responses.isEmpty()) {
-            withResponses.remove(session);
+        if (session.outcomes.isEmpty()) {
+            withOutcomes.remove(session);
         }
     }
 
-    private long hash(SessionState session, long serial, KvResult response) {
-        return StateHash.of(ownerBytes, StateHash.of(session.name, serial, response), response);
+    private long hash(SessionState session, long serial, Outcome outcome) {
+        return StateHash.mix(
+                StateHash.of(ownerBytes, StateHash.of(session.name, serial)), outcome.digest());
     }
 
-    /// Discards the oldest response of the least recently used session that has one.
-    void evictResponse() {
-        var session = withResponses.getFirst();
-        forgetBelow(session, session.responses.firstKey() + 1);
+    /// Discards the oldest outcome of the least recently used session that has one.
+    void evictOutcome() {
+        var session = withOutcomes.getFirst();
+        forgetBelow(session, session.outcomes.firstKey() + 1);
     }
 
     void evictSession() {

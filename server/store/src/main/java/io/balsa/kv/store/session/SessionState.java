@@ -1,7 +1,7 @@
 package io.balsa.kv.store.session;
 
 import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.Outcome;
 
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,17 +30,17 @@ public final class SessionState {
             Evicted beforeOpening,
             Writes writes,
             long floor,
-            SortedMap<Long, KvResult> responses) {}
+            SortedMap<Long, Outcome> outcomes) {}
 
     final Bytes name;
 
     /// An earlier session of the same name may be among these.
     final Evicted beforeOpening;
 
-    final TreeMap<Long, KvResult> responses = new TreeMap<>();
+    final TreeMap<Long, Outcome> outcomes = new TreeMap<>();
     Writes writes = Writes.NONE;
 
-    /// All responses below this serial have been discarded.
+    /// All outcomes below this serial have been discarded.
     long floor;
 
     SessionState(Bytes name, Evicted beforeOpening) {
@@ -49,6 +49,6 @@ public final class SessionState {
     }
 
     Frozen freeze() {
-        return new Frozen(name, beforeOpening, writes, floor, new TreeMap<>(responses));
+        return new Frozen(name, beforeOpening, writes, floor, new TreeMap<>(outcomes));
     }
 }

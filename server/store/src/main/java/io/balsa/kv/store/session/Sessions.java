@@ -3,13 +3,13 @@ package io.balsa.kv.store.session;
 import io.balsa.kv.store.command.Command.Execute;
 import io.balsa.kv.store.command.CommandRules;
 import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KvResult;
-import io.balsa.kv.store.model.KvResult.Rejected;
-import io.balsa.kv.store.model.LazyResult;
+import io.balsa.kv.store.model.Outcome;
+import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.model.SessionSerial;
-import io.balsa.kv.store.model.ValueLoading;
 import io.balsa.kv.store.mvcc.StateChecksum;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.Comparator;
 import java.util.List;
@@ -19,14 +19,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
-/// Stores responses, so that a retried command is not applied twice. [SessionSerial] states the
+/// Stores outcomes, so that a retried command is not applied twice. [SessionSerial] states the
 /// guarantee.
 ///
 /// Sessions belong to an owner: a user name, or the empty string for anonymous clients. Sessions,
-/// response bytes and tombstones each have a store-wide limit. When one is exceeded, the store
+/// outcome bytes and tombstones each have a store-wide limit. When one is exceeded, the store
 /// evicts from the owner that holds the most, so each of n owners is guaranteed 1/n of every limit.
 ///
 /// Eviction depends only on the order of the log.
@@ -52,56 +51,35 @@ public final class Sessions {
     public Sessions(SessionLimits limits) {
         this.limits = limits;
         var count = limits.sessionsMax();
-        var bytes = limits.responseBytesMax();
+        var bytes = limits.outcomeBytesMax();
         this.pools =
                 List.of(
                         new Pool(count, OwnerSessions::sessionCount, OwnerSessions::evictSession),
-                        new Pool(bytes, OwnerSessions::responseBytes, OwnerSessions::evictResponse),
+                        new Pool(bytes, OwnerSessions::outcomeBytes, OwnerSessions::evictOutcome),
                         new Pool(
                                 count,
                                 OwnerSessions::tombstoneCount,
                                 OwnerSessions::evictTombstone));
     }
 
-    /// Applies a command unless it may have been applied before, and returns its response.
-    ///
-    /// @param revision the store's revision before the command
-    /// @param execution applies the command
-    public LazyResult applyOnce(
-            String owner, Execute command, long revision, Supplier<LazyResult> execution) {
-        var serial = command.sessionSerial();
-        if (serial == null) {
-            return execution.get();
-        }
+    /// The outcome of an earlier copy of a command, or null. A retry counts as a use of its
+    /// session.
+    public @Nullable Outcome retry(String owner, SessionSerial serial) {
         var own = sessionsOf(owner);
-        var first = own.response(serial);
+        var first = own.outcome(serial);
         if (first != null) {
             change(own, () -> own.use(serial));
-            return first;
         }
-        var isWrite = !command.operation().isReadOnly();
-        var invalid = CommandRules.problem(serial);
-        var problem = invalid == null ? own.problem(serial, isWrite) : invalid;
-        if (problem != null) {
-            return new Rejected(revision, problem);
-        }
-        var response = execution.get().result();
-        // A stored response outlives compactions, so it must hold its values.
-        var stored =
-                ResultSize.of(response) > limits.responseBytesMax()
-                        ? response
-                        : ValueLoading.all(response);
-        change(own, () -> remember(own, serial, isWrite, stored));
-        for (var pool : pools) {
-            while (pool.total > pool.limit) {
-                var largest = pool.holders.last();
-                change(largest, () -> pool.eviction.accept(largest));
-            }
-        }
-        return stored;
+        return first;
     }
 
-    /// Whether [#applyOnce] would apply the command. Changes nothing.
+    /// Why a command that has no outcome must not be applied, or null.
+    public @Nullable Problem problem(String owner, SessionSerial serial, boolean isWrite) {
+        var invalid = CommandRules.problem(serial);
+        return invalid == null ? sessionsOf(owner).problem(serial, isWrite) : invalid;
+    }
+
+    /// Whether a command would be applied. Changes nothing.
     public boolean isNew(String owner, Execute command) {
         var serial = command.sessionSerial();
         if (serial == null) {
@@ -109,28 +87,38 @@ public final class Sessions {
         }
         var own = sessionsOf(owner);
         var isWrite = !command.operation().isReadOnly();
-        return own.response(serial) == null && own.problem(serial, isWrite) == null;
+        return own.outcome(serial) == null && own.problem(serial, isWrite) == null;
+    }
+
+    /// Stores the outcome of a command that has been applied.
+    ///
+    /// @param revision the store's revision after the command
+    public void remember(
+            String owner, SessionSerial serial, boolean isWrite, Outcome outcome, long revision) {
+        var own = sessionsOf(owner);
+        change(
+                own,
+                () -> {
+                    var session = own.use(serial);
+                    if (isWrite) {
+                        own.recordWrite(session, serial, revision);
+                    }
+                    own.remember(session, serial.serial(), outcome);
+                    if (session.outcomes.size() > limits.outcomesMax()) {
+                        own.forgetBelow(session, session.outcomes.firstKey() + 1);
+                    }
+                });
+        for (var pool : pools) {
+            while (pool.total > pool.limit) {
+                var largest = pool.holders.last();
+                change(largest, () -> pool.eviction.accept(largest));
+            }
+        }
     }
 
     private OwnerSessions sessionsOf(String owner) {
         var known = owners.get(owner);
         return known == null ? new OwnerSessions(owner) : known;
-    }
-
-    private void remember(
-            OwnerSessions own, SessionSerial serial, boolean isWrite, KvResult response) {
-        var session = own.use(serial);
-        if (isWrite) {
-            own.recordWrite(session, serial, response.revision());
-        }
-        if (ResultSize.of(response) > limits.responseBytesMax()) {
-            own.forgetBelow(session, serial.serial() + 1);
-            return;
-        }
-        own.remember(session, serial.serial(), response);
-        if (session.responses.size() > limits.responsesMax()) {
-            own.forgetBelow(session, session.responses.firstKey() + 1);
-        }
     }
 
     /// Changes the sessions of an owner, and keeps the totals and rankings up to date.
@@ -153,8 +141,8 @@ public final class Sessions {
         }
     }
 
-    /// Drops the sessions of deleted users, so that a later user of the same name cannot read their
-    /// responses.
+    /// Drops the sessions of deleted users, so that a later user of the same name does not get
+    /// their outcomes.
     public void retainUsers(Predicate<String> exists) {
         owners.values().stream()
                 .filter(own -> !own.owner.isEmpty() && !exists.test(own.owner))
@@ -173,7 +161,7 @@ public final class Sessions {
         frozen.forEach(each -> add(new OwnerSessions(each)));
     }
 
-    /// A digest of the stored responses. O(1).
+    /// A digest of the stored outcomes. O(1).
     public long digest() {
         return digest;
     }
@@ -196,12 +184,8 @@ public final class Sessions {
         digest.number(session.writes().lastRevision());
         digest.number(session.writes().needsTombstone() ? 1 : 0);
         digest.number(session.floor());
-        digest.number(session.responses().size());
-        session.responses()
-                .forEach((serial, response) -> {
-                    digest.number(serial);
-                    digest.result(response);
-                });
+        digest.number(session.outcomes().size());
+        session.outcomes().forEach((serial, outcome) -> digest.number(serial + outcome.digest()));
     }
 
     private static void digest(StateChecksum digest, SessionState.Evicted evicted) {

@@ -4,19 +4,9 @@ import io.balsa.kv.store.auth.AuthStateFormat;
 import io.balsa.kv.store.files.VersionFormat;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KeyValue;
-import io.balsa.kv.store.model.KvResult;
-import io.balsa.kv.store.model.KvResult.AuthResult;
-import io.balsa.kv.store.model.KvResult.CompactResult;
-import io.balsa.kv.store.model.KvResult.DeleteResult;
-import io.balsa.kv.store.model.KvResult.LeaseResult;
-import io.balsa.kv.store.model.KvResult.PutResult;
-import io.balsa.kv.store.model.KvResult.RangeResult;
-import io.balsa.kv.store.model.KvResult.Rejected;
-import io.balsa.kv.store.model.KvResult.SettingResult;
-import io.balsa.kv.store.model.KvResult.TxnResult;
 import io.balsa.kv.store.model.LostChanges;
 import io.balsa.kv.store.model.MemberAttributes;
+import io.balsa.kv.store.model.Outcome;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.ValueAddress;
@@ -226,11 +216,11 @@ final class StateReader {
         var evicted = evicted();
         var writes = new SessionState.Writes(in.readLong(), in.readBoolean());
         var floor = in.readLong();
-        var responses = new TreeMap<Long, KvResult>();
+        var outcomes = new TreeMap<Long, Outcome>();
         for (var left = in.readCount(); left > 0; left--) {
-            responses.put(in.readLong(), result());
+            outcomes.put(in.readLong(), outcome());
         }
-        return new SessionState.Frozen(name, evicted, writes, floor, responses);
+        return new SessionState.Frozen(name, evicted, writes, floor, outcomes);
     }
 
     private SessionState.Evicted evicted() throws IOException {
@@ -291,41 +281,16 @@ final class StateReader {
         }
     }
 
-    private KvResult result() throws IOException {
-        var kind = data.readByte();
-        var revision = in.readLong();
-        return switch (kind) {
-            case 'p' -> {
-                var previous = keyValues();
-                yield new PutResult(revision, previous.isEmpty() ? null : previous.getFirst());
-            }
-            case 'd' -> new DeleteResult(revision, in.readLong(), keyValues());
-            case 'r' -> {
-                var more = in.readBoolean();
-                var count = in.readLong();
-                yield new RangeResult(revision, keyValues(), more, count);
-            }
-            case 't' -> {
-                var succeeded = in.readBoolean();
-                var results = new ArrayList<KvResult>();
-                for (var left = in.readCount(); left > 0; left--) {
-                    results.add(result());
-                }
-                yield new TxnResult(revision, succeeded, results);
-            }
-            case 'c' -> new CompactResult(revision);
-            case 'a' -> new AuthResult(revision);
-            case 'q' -> new SettingResult(revision);
-            case 'l' -> {
-                var ttlMillis = new ArrayList<Long>();
-                for (var left = in.readCount(); left > 0; left--) {
-                    ttlMillis.add(in.readLong());
-                }
-                yield new LeaseResult(revision, ttlMillis);
-            }
-            case 'x' -> new Rejected(revision, problem(data.readUTF()));
-            default -> throw new IOException("the snapshot contains a response of an unknown type");
-        };
+    private Outcome outcome() throws IOException {
+        var before = in.readLong();
+        var fingerprint = in.readLong();
+        var problem = in.readBytes().text();
+        var numbers = new ArrayList<Long>();
+        for (var left = in.readCount(); left > 0; left--) {
+            numbers.add(in.readLong());
+        }
+        return new Outcome(
+                before, fingerprint, problem.isEmpty() ? null : problem(problem), numbers);
     }
 
     private static Problem problem(String name) throws IOException {
@@ -333,26 +298,7 @@ final class StateReader {
             return Problem.valueOf(name);
         } catch (IllegalArgumentException unknown) {
             throw new IOException(
-                    "the snapshot contains a response with the unknown error " + name, unknown);
+                    "the snapshot contains an outcome with the unknown error " + name, unknown);
         }
-    }
-
-    private List<KeyValue> keyValues() throws IOException {
-        var keyValues = new ArrayList<KeyValue>();
-        for (var left = in.readCount(); left > 0; left--) {
-            keyValues.add(keyValue());
-        }
-        return keyValues;
-    }
-
-    private KeyValue keyValue() throws IOException {
-        return new KeyValue(
-                in.readBytes(),
-                in.readBytes(),
-                in.readLong(),
-                in.readLong(),
-                in.readLong(),
-                in.readLong(),
-                in.readInt());
     }
 }

@@ -3,18 +3,8 @@ package io.balsa.kv.store.snapshot;
 import io.balsa.kv.store.auth.AuthStateFormat;
 import io.balsa.kv.store.files.VersionFormat;
 import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KeyValue;
-import io.balsa.kv.store.model.KvResult;
-import io.balsa.kv.store.model.KvResult.AuthResult;
-import io.balsa.kv.store.model.KvResult.CompactResult;
-import io.balsa.kv.store.model.KvResult.DeleteResult;
-import io.balsa.kv.store.model.KvResult.LeaseResult;
-import io.balsa.kv.store.model.KvResult.PutResult;
-import io.balsa.kv.store.model.KvResult.RangeResult;
-import io.balsa.kv.store.model.KvResult.Rejected;
-import io.balsa.kv.store.model.KvResult.SettingResult;
-import io.balsa.kv.store.model.KvResult.TxnResult;
 import io.balsa.kv.store.model.MemberAttributes;
+import io.balsa.kv.store.model.Outcome;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.mvcc.KeyVersion;
 import io.balsa.kv.store.session.SessionState;
@@ -50,20 +40,19 @@ import java.util.function.Consumer;
 ///              users, roles: see [AuthStateFormat]
 ///              lost ranges u32, each: start, end; each of these: revision u64, subRevision u32
 ///     session = name, evicted, lastRevision u64, needsTombstone u8, floor u64,
-///               responses u32, each: serial u64, result
+///               outcomes u32, each: serial u64, outcome
+///     outcome = before u64, fingerprint u64, problem or "", numbers u32, each: u64
 ///     evicted = revision u64, hasLostTombstones u8
 ///     versions = frames, each: its length u32, versions; then 0 u32
 ///     version = 1 + the length of the key, key; or 0 if it has the key of the one before
 ///               the latest: 0, modRevision, CRC-32C of the value u32, metadata
 ///               otherwise:  its end, metadata
-///     kv = key, value, createRevision u64, modRevision u64, version u64, lease u64,
-///          subRevision u32
 ///
-/// Numbers are big-endian; names, keys and values are prefixed with their length (u32). A version's
+/// Numbers are big-endian; names and problems are prefixed with their length (u32). A version's
 /// numbers and metadata are in [VersionFormat]. A delta has the versions that were written or
 /// superseded after the revision that it continues.
 final class StateWriter {
-    static final int VERSION = 10;
+    static final int VERSION = 11;
     static final int REJECTS_PUTS = 1;
     static final int HAS_TIMELINE = 2;
 
@@ -246,75 +235,21 @@ final class StateWriter {
         data.writeLong(session.writes().lastRevision());
         data.writeBoolean(session.writes().needsTombstone());
         data.writeLong(session.floor());
-        data.writeInt(session.responses().size());
-        for (var response : session.responses().entrySet()) {
-            data.writeLong(response.getKey());
-            write(data, response.getValue());
+        data.writeInt(session.outcomes().size());
+        for (var outcome : session.outcomes().entrySet()) {
+            data.writeLong(outcome.getKey());
+            write(data, outcome.getValue());
         }
     }
 
-    private static char kind(KvResult result) {
-        return switch (result) {
-            case PutResult _ -> 'p';
-            case DeleteResult _ -> 'd';
-            case RangeResult _ -> 'r';
-            case TxnResult _ -> 't';
-            case CompactResult _ -> 'c';
-            case AuthResult _ -> 'a';
-            case SettingResult _ -> 'q';
-            case LeaseResult _ -> 'l';
-            case Rejected _ -> 'x';
-        };
-    }
-
-    private static void write(DataOutputStream data, KvResult result) throws IOException {
-        data.writeByte(kind(result));
-        data.writeLong(result.revision());
-        switch (result) {
-            case PutResult(_, var previous) ->
-                    write(data, previous == null ? List.of() : List.of(previous));
-            case DeleteResult(_, var deleted, var previous) -> {
-                data.writeLong(deleted);
-                write(data, previous);
-            }
-            case RangeResult(_, var keyValues, var more, var count) -> {
-                data.writeBoolean(more);
-                data.writeLong(count);
-                write(data, keyValues);
-            }
-            case TxnResult(_, var succeeded, var results) -> {
-                data.writeBoolean(succeeded);
-                data.writeInt(results.size());
-                for (var inner : results) {
-                    write(data, inner);
-                }
-            }
-            case CompactResult _, AuthResult _, SettingResult _ -> {}
-            case LeaseResult(_, var ttlMillis) -> {
-                data.writeInt(ttlMillis.size());
-                for (var each : ttlMillis) {
-                    data.writeLong(each);
-                }
-            }
-            case Rejected(_, var problem) -> data.writeUTF(problem.name());
+    private static void write(DataOutputStream data, Outcome outcome) throws IOException {
+        data.writeLong(outcome.before());
+        data.writeLong(outcome.fingerprint());
+        write(data, Bytes.of(outcome.problem() == null ? "" : outcome.problem().name()));
+        data.writeInt(outcome.numbers().size());
+        for (var number : outcome.numbers()) {
+            data.writeLong(number);
         }
-    }
-
-    private static void write(DataOutputStream data, List<KeyValue> keyValues) throws IOException {
-        data.writeInt(keyValues.size());
-        for (var keyValue : keyValues) {
-            write(data, keyValue);
-        }
-    }
-
-    private static void write(DataOutputStream data, KeyValue keyValue) throws IOException {
-        write(data, keyValue.key());
-        write(data, keyValue.value());
-        data.writeLong(keyValue.createRevision());
-        data.writeLong(keyValue.modRevision());
-        data.writeLong(keyValue.version());
-        data.writeLong(keyValue.lease());
-        data.writeInt(keyValue.subRevision());
     }
 
     private static void write(DataOutputStream data, Bytes bytes) throws IOException {

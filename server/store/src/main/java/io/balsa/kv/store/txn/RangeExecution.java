@@ -19,10 +19,6 @@ import java.util.PriorityQueue;
 
 /// Executes range queries.
 final class RangeExecution {
-    /// The cost of a key in a response that a session stores, which every member computes. Part of
-    /// the format: must never differ between members.
-    private static final int STORED_KEY_WEIGHT = 8;
-
     private RangeExecution() {}
 
     /// A cheap upper bound on the keys that a query reads. Bytes that are compared count as keys
@@ -58,7 +54,7 @@ final class RangeExecution {
     }
 
     /// With a filter, many keys may have to be read before enough match.
-    static boolean endsAtLimit(RangeQuery query) {
+    private static boolean endsAtLimit(RangeQuery query) {
         return query.limit() > 0
                 && cutsBeforeSorting(query)
                 && query.filter().equals(RevisionFilter.NONE);
@@ -66,38 +62,12 @@ final class RangeExecution {
 
     /// Charges the worst-case cost of the query to `budget` without executing it. An earlier
     /// revision costs more, because its keys must be read to be counted.
-    ///
-    /// @param isStored whether a session stores the response, whose size is then charged too
-    static void reserve(
-            OrderedKeyValues keyValues, RangeQuery query, boolean isStored, WorkBudget budget) {
+    static void reserve(OrderedKeyValues keyValues, RangeQuery query, WorkBudget budget) {
         var keys = keysToVisit(keyValues, query);
         if (query.projection() == Projection.COUNT && keyValues instanceof HistoricalKeyValues) {
             var _ = keyValues.count(query.keys()); // Charges the budget for each key read.
         }
-        var fits = budget.chargeKeys(isStored ? keys * STORED_KEY_WEIGHT : keys);
-        if (!fits || !isStored || query.projection() == Projection.COUNT) {
-            return;
-        }
-        if (query.sort().by() == SortBy.VALUE) {
-            // Every member sorts while it applies, and each comparison may read two values.
-            var reads = 2 * (Long.SIZE - Long.numberOfLeadingZeros(keys));
-            budget.chargeKeys(reads * (keyValues.bytes(query.keys()) / ChosenBranch.READ_BYTES));
-        }
-        var most = query.limit() > 0 ? Math.min(keys, query.limit()) : keys;
-        budget.chargeResponse(
-                most, endsAtLimit(query) ? bytes(keyValues, query) : keyValues.bytes(query.keys()));
-    }
-
-    /// The bytes of the first key-values, up to the limit. Their keys are already charged.
-    private static long bytes(OrderedKeyValues keyValues, RangeQuery query) {
-        var found = new long[2];
-        keyValues.scan(
-                query.keys(),
-                keyValue -> {
-                    found[0] += bytes(query, keyValue);
-                    return ++found[1] < query.limit();
-                });
-        return found[0];
+        budget.chargeKeys(keys);
     }
 
     /// Executes the query. The result is undefined if `budget` is exhausted.
@@ -161,10 +131,6 @@ final class RangeExecution {
         found.sort(order);
 
         return found;
-    }
-
-    private static long bytes(RangeQuery query, KeyValue keyValue) {
-        return query.projection() == Projection.KEYS ? keyValue.key().size() : keyValue.bytes();
     }
 
     /// When the limit applies before sorting, etcd sorts `limit + 1` keys, and so does Balsa.

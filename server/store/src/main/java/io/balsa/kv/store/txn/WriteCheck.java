@@ -1,7 +1,5 @@
 package io.balsa.kv.store.txn;
 
-import static java.util.Objects.requireNonNull;
-
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.DeleteRange;
@@ -18,15 +16,13 @@ import io.balsa.kv.store.mvcc.WorkBudget;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
 
 /// Checks a command against the store's state and its work limits, without changing anything.
 ///
 /// @param isLive whether the lease with this id exists and is not revoked
-/// @param isStored whether a session stores the response, which limits its size
-public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits, boolean isStored) {
+public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits) {
 
     /// Why a command would be rejected, or null.
     ///
@@ -44,9 +40,9 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
             var plan =
                     command instanceof Txn txn
                             ? planOfTxn(txn)
-                            : new Plan(null, problemOfSingle(command));
+                            : new Plan(null, problem(command, false));
             if (plan.problem == null) {
-                new NeededValues(view, isStored)
+                new NeededValues(view)
                         .load(plan.branch == null ? List.of(command) : plan.branch.path());
             }
             return plan;
@@ -64,15 +60,6 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
         return new Plan(branch, problem(branch, budget));
     }
 
-    private @Nullable Problem problemOfSingle(Operation command) {
-        if (command instanceof DeleteRange(_, var previous) && previous && isStored) {
-            var budget = WorkBudget.unlimited();
-            reserve(command, budget);
-            return budget.problem();
-        }
-        return problem(command, false);
-    }
-
     /// A cheap upper bound on the keys visited to check and apply a command, on any branch.
     ///
     /// @param newKeys how many keys each compared range may gain before the command is applied
@@ -81,11 +68,8 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
             case Put _, DeleteRange _ -> 1;
             case RangeQuery query -> {
                 var keys = RangeExecution.keysToRead(view.at(query, WorkBudget.unlimited()), query);
-                // Only the caller's member computes a large result, unless a session stores it. But
-                // every member reads up to the query's limit to size the result.
-                yield !isStored && query.revision() <= 0 && !RangeExecution.endsAtLimit(query)
-                        ? Math.min(keys, QueryExecution.QUICK_KEYS_MAX)
-                        : keys;
+                // Only the caller's member computes a large result.
+                yield query.revision() <= 0 ? Math.min(keys, QueryExecution.QUICK_KEYS_MAX) : keys;
             }
             case Txn(var compares, var success, var failure) ->
                     compares.stream()
@@ -127,20 +111,15 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
     }
 
     /// Charges for key-values that the transaction itself puts and then reads.
-    private void reserveOwnPuts(List<Operation> path, WorkBudget budget) {
-        var puts = new ArrayList<Put>();
+    private static void reserveOwnPuts(List<Operation> path, WorkBudget budget) {
+        var puts = 0;
         for (var operation : path) {
             if (operation instanceof Put put && put.value() != null) {
-                puts.add(put);
+                puts++;
             } else if (operation instanceof RangeQuery query
                     && query.projection() != Projection.COUNT
-                    && query.revision() <= 0
-                    && budget.chargeKeys(puts.size())
-                    && isStored) {
-                puts.stream()
-                        .filter(put -> query.keys().contains(put.key()))
-                        .forEach(put ->
-                                budget.chargeResponse(1, requireNonNull(put.value()).size()));
+                    && query.revision() <= 0) {
+                budget.chargeKeys(puts);
             }
         }
     }
@@ -186,13 +165,9 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
                 // Even for the current revision, because the transaction may write before it reads.
                 var past =
                         new HistoricalKeyValues(latest, view.history(), query.revision(), budget);
-                RangeExecution.reserve(past, query, isStored, budget);
+                RangeExecution.reserve(past, query, budget);
             }
-            case RangeQuery query -> RangeExecution.reserve(latest, query, isStored, budget);
-            case DeleteRange(var keys, var previous) when previous && isStored ->
-                    budget.chargeResponse(latest.count(keys), latest.bytes(keys));
-            case Put(var key, _, _, var previous) when previous && isStored ->
-                    budget.chargeResponse(1, latest.bytes(KeyRange.of(key)));
+            case RangeQuery query -> RangeExecution.reserve(latest, query, budget);
             case Put _, DeleteRange _, Txn _ -> budget.chargeKeys(1);
         }
     }

@@ -10,6 +10,7 @@ import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.DeleteRange;
 import io.balsa.kv.store.model.Operation.Put;
 import io.balsa.kv.store.model.Operation.Txn;
+import io.balsa.kv.store.model.Outcome;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.StoreCounters.Counter;
@@ -34,12 +35,12 @@ public final class WriteExecution {
     // What was executed so far.
     private int compares;
     private int operations;
+    private final List<Long> numbers = new ArrayList<>();
 
-    /// @param isStored whether a session stores the response, so that every member computes it
-    public WriteExecution(MvccStore store, WorkLimits limits, boolean isStored) {
+    public WriteExecution(MvccStore store, WorkLimits limits) {
         this.store = store;
         this.before = store.revision();
-        this.check = new WriteCheck(store.now(), store.leases()::isLive, limits, isStored);
+        this.check = new WriteCheck(store.now(), store.leases()::isLive, limits);
     }
 
     /// The caller must commit the changes.
@@ -68,12 +69,19 @@ public final class WriteExecution {
                 : runSimple(command);
     }
 
+    /// What a session remembers of a command that has got `result`.
+    public Outcome outcome(Operation command, LazyResult result) {
+        var problem = result instanceof Rejected rejected ? rejected.problem() : null;
+        return new Outcome(before, Outcome.fingerprintOf(command), problem, numbers);
+    }
+
     /// Why [#run] would reject a command, or null. Changes nothing.
     public @Nullable Problem problem(Operation command) {
         return check.problem(command);
     }
 
     private LazyResult run(Txn txn, ChosenBranch branch) {
+        numbers.add(branch.succeeded() ? 1L : 0L);
         compares += txn.compares().size();
         store.counters().add(Counter.RANGES, txn.compares().size());
         var outcomes = new ArrayList<LazyResult>(branch.operations().size());
@@ -110,6 +118,7 @@ public final class WriteExecution {
 
     private DeleteResult delete(DeleteRange delete) {
         var deleted = store.delete(delete.keys());
+        numbers.add((long) deleted.size());
         count(Counter.DELETES);
         if (delete.previous()) {
             count(Counter.RANGES);

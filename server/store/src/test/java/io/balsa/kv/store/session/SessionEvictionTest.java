@@ -11,6 +11,7 @@ import io.balsa.kv.store.command.Command.ChangeAuth;
 import io.balsa.kv.store.command.Command.Execute;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
 import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.PutResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
@@ -24,13 +25,19 @@ import io.balsa.kv.store.model.WorkLimits;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
 
 class SessionEvictionTest {
     private static final Put PUT = new Put(Bytes.of("k"), Bytes.of("v"), false);
-    private static final Put READS_LARGE = new Put(Bytes.of("large"), null, true);
+    private static final Operation LARGE =
+            new Operation.Txn(
+                    List.of(),
+                    Collections.nCopies(
+                            40, new Operation.DeleteRange(KeyRange.of(Bytes.of("none")), false)),
+                    List.of());
     private static final Operation NOTHING = new Operation.Txn(List.of(), List.of(), List.of());
 
     private final LoggedStore store = new LoggedStore(new SessionLimits(4, 100, 2_000));
@@ -41,29 +48,16 @@ class SessionEvictionTest {
     }
 
     @Test
-    void oneUsersLargeResponsesAndManySessionsEvictNothingOfAnother() {
-        store.put("large", "x".repeat(1_500));
+    void oneUsersLargeOutcomesAndManySessionsEvictNothingOfAnother() {
         var write = opening("alice", "s", PUT);
         var first = apply(write);
 
         for (var i = 0; i < 100; i++) {
-            apply(opening("mallory", "s" + i, READS_LARGE));
+            apply(opening("mallory", "s" + i, LARGE));
         }
 
         assertThat(apply(write)).isEqualTo(first);
         assertThat(apply(opening("alice", "new", PUT))).isInstanceOf(PutResult.class);
-    }
-
-    @Test
-    void aResponseThatIsTooLargeIsForgottenAndEvictsNothing() {
-        store.put("large", "x".repeat(5_000));
-        var small = opening("", "small", PUT);
-        var first = apply(small);
-        var large = opening("", "large", READS_LARGE);
-
-        assertThat(apply(large)).isInstanceOf(PutResult.class);
-        assertRejected(large, Problem.SERIAL_FORGOTTEN);
-        assertThat(apply(small)).isEqualTo(first);
     }
 
     @Test
