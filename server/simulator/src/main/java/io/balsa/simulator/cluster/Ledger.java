@@ -107,7 +107,8 @@ public final class Ledger {
         var changes = new ArrayList<KeyChange>();
         var first = Math.max(before, store.compactedRevision()) + 1; // A bump skips revisions.
         for (var revision = first; revision <= store.revision(); revision++) {
-            revisions.put(revision, store.changes().since(revision, 1).getFirst().list());
+            revisions.put(
+                    revision, List.copyOf(store.changes().since(revision, 1).getFirst().list()));
             changes.addAll(changesAt(revision));
         }
         var command = CommandReader.read(entry.payload());

@@ -6,8 +6,9 @@ import io.balsa.kv.store.model.SessionLimits;
 ///
 /// @param cacheBytes the memory for recent and hot values
 /// @param fileBytes the size at which a revision file is finished
-/// @param recentChangesMax how many of the latest changes watches can read without the disk. The
-///   garbage collector copies them, so each costs every write some time
+/// @param recentChangesMax how many of the latest changes watches can read without the disk. A
+///   revision with more is read page by page. The garbage collector copies them, so each costs
+///   every write some time
 /// @param limits must be identical on all members and never change
 /// @param supportedVersion the highest cluster version to accept; differs from [KvStore#VERSION]
 ///   only in tests of upgrades

@@ -1,8 +1,6 @@
 package io.balsa.server.service.backup;
 
 import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KeyChange;
-import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
@@ -38,7 +36,10 @@ final class ChangeUploader {
 
     /// A revision cannot be split. One that is larger than this many objects is left to a
     /// checkpoint, which can.
-    private static final int REVISION_OBJECTS_MAX = 8;
+    private static final int REVISION_OBJECTS_MAX = 2;
+
+    /// About what the numbers of a change take in an object.
+    private static final int CHANGE_BYTES = 8;
 
     private final Timeline timeline;
     private final BackupReadView leader;
@@ -141,6 +142,7 @@ final class ChangeUploader {
     /// next one cannot be added.
     private long addChanges(ChangeObject.Encoder encoder, long last) {
         var end = revision;
+        var endSize = encoder.size();
         try {
             while (end < last && (end == revision || encoder.size() < objectBytes)) {
                 var batch = log.onDisk(end + 1, last, BATCH_CHANGES);
@@ -154,12 +156,9 @@ final class ChangeUploader {
                     if (bytes(changes) > (long) REVISION_OBJECTS_MAX * objectBytes) {
                         return skip(end, "it is too large");
                     }
-                    // Values are loaded first, so that no failure leaves half a revision.
-                    changes.list().stream()
-                            .map(ChangeUploader::withValue)
-                            .toList()
-                            .forEach(encoder::add);
+                    changes.list().forEach(change -> encoder.add(change.keyValue()));
                     end = changes.revision();
+                    endSize = encoder.size();
                     if (encoder.size() >= objectBytes) {
                         break;
                     }
@@ -167,16 +166,15 @@ final class ChangeUploader {
             }
             return end;
         } catch (ValueUnavailableException unavailable) {
+            encoder.truncate(endSize);
             return skip(end, String.valueOf(unavailable.getMessage()));
         }
     }
 
-    private static KeyValue withValue(KeyChange change) {
-        return change.keyValue().holding(change.keyValue().value());
-    }
-
     private static long bytes(RevisionChanges changes) {
-        return changes.list().stream().mapToLong(change -> change.keyValue().bytes()).sum();
+        return changes.list().stream()
+                .mapToLong(change -> CHANGE_BYTES + change.keyValue().bytes())
+                .sum();
     }
 
     /// What precedes the revision is uploaded first.

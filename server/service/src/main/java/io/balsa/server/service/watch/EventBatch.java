@@ -36,8 +36,10 @@ public final class EventBatch {
         this.events = events;
     }
 
+    /// If the batch [#isLarge], any access to the list may read the disk, and only one thread at a
+    /// time may use it.
     public List<WatchEvent> events() {
-        return events;
+        return events instanceof SelectedEvents onDisk ? onDisk.copy() : events;
     }
 
     /// The events for a watch, or null if it wants none of them.
@@ -59,7 +61,7 @@ public final class EventBatch {
     ///
     /// @param previous whether to include the previous key-values
     public boolean isLarge(boolean previous) {
-        return encoding(previous).bytes > ENCODED_BYTES_MAX;
+        return events instanceof SelectedEvents || encoding(previous).bytes > ENCODED_BYTES_MAX;
     }
 
     /// The memory of a client.
@@ -73,7 +75,11 @@ public final class EventBatch {
     /// of a batch have the same owner, so only the first is charged for its memory.
     public synchronized <E extends Exception> void retain(Budget<E> budget) throws E {
         if (holders == 0) {
-            releaseMemory = budget.reserve(events.stream().mapToLong(WatchEvent::heapBytes).sum());
+            releaseMemory =
+                    budget.reserve(
+                            events instanceof SelectedEvents
+                                    ? SelectedEvents.HEAP_BYTES_MAX
+                                    : events.stream().mapToLong(WatchEvent::heapBytes).sum());
         }
         holders++;
         pin.retain();

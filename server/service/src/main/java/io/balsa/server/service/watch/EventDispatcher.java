@@ -4,6 +4,7 @@ import static io.balsa.server.service.watch.JobStack.once;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.PagedChanges;
 import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.kv.store.mvcc.CompactedRevisionException;
@@ -30,8 +31,9 @@ import java.util.random.RandomGenerator;
 /// its next revision, and no events.
 ///
 /// A group whose changes or values are on the disk leaves the round while another thread reads
-/// them. Only two kinds of values are read here, one per step: those that are evicted just before
-/// they are encoded, and the few that a watch wants of a revision that is too large to load.
+/// them. Only this is read here, one block per step: values that are evicted just before they are
+/// encoded, the few that a watch wants of a revision that is too large to load, and the keys of a
+/// [LargeDelivery].
 ///
 /// Anything that touches many watches runs as one of the owner's [JobStack]. Confined to one
 /// thread.
@@ -242,14 +244,16 @@ final class EventDispatcher {
         return watcher != null;
     }
 
+    private void offer(Watcher watcher, EventBatch all, long revision) {
+        var events = all.select(watcher.next, watcher.options().filter());
+        if (events != null) {
+            offerSelected(watcher, events, revision);
+        }
+    }
+
     /// Starts sending events, or pauses the watch if its client is not ready. A paused watch reads
     /// them again later.
-    private void offer(Watcher watcher, EventBatch all, long revision) {
-        var options = watcher.options();
-        var events = all.select(watcher.next, options.filter());
-        if (events == null) {
-            return;
-        }
+    private void offerSelected(Watcher watcher, EventBatch events, long revision) {
         if (!watcher.stream.client().isReady()) {
             remove(watcher);
             watcher.stream.enter(watcher, State.PAUSED);
@@ -322,11 +326,12 @@ final class EventDispatcher {
                                 revision,
                                 watcher -> watcher.stream.endAsCompacted(watcher, revision));
             } catch (ValueUnavailableException damaged) {
-                return () ->
-                        dissolve(
-                                from + 1,
-                                watcher -> watcher.stream.fail(RequestFailure.of(damaged)));
+                return () -> fail(from, damaged);
             }
+        }
+
+        private void fail(long revision, ValueUnavailableException damaged) {
+            dissolve(revision + 1, watcher -> watcher.stream.fail(RequestFailure.of(damaged)));
         }
 
         /// A group that is behind stops where the watches that are up to date begin.
@@ -341,8 +346,27 @@ final class EventDispatcher {
                 finish();
                 return;
             }
+            if (revisions.getFirst().list() instanceof PagedChanges changes) {
+                sendLarge(revisions.getFirst().revision(), changes);
+                return;
+            }
             var delivery = new EventDelivery(group, revisions, encoder, pin, jobs);
             jobs.start(delivery::collect, once(() -> load(delivery, last)));
+        }
+
+        private void sendLarge(long revision, PagedChanges changes) {
+            var delivery = new LargeDelivery(group, revision, changes, encoder, pin, jobs);
+            jobs.start(
+                    once(() -> delivery.send(EventDispatcher.this::offerSelected)),
+                    once(() -> {
+                        var failure = delivery.failure();
+                        if (failure != null) {
+                            fail(revision, failure);
+                        } else {
+                            group.next = revision + 1;
+                            finish();
+                        }
+                    }));
         }
 
         /// A watch that joins the group meanwhile may want other events, so they are collected

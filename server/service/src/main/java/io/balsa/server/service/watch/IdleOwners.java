@@ -63,13 +63,13 @@ final class IdleOwners {
     }
 
     /// Reads the next changes, and wakes the owners that they may match. Changes that are not in
-    /// memory wake all, because each owner reads the disk at its own expense.
+    /// memory wake all that may need them, because each owner reads the disk at its own expense.
     void step() {
         try {
             var last = log.lastRevision();
             var revisions = log.sinceIfInMemory(next, STEP_CHANGES);
             if (revisions == null) {
-                wakeAll();
+                skipIfLarge();
                 return;
             }
             if (revisions.isEmpty()) { // The first revision has no changes.
@@ -82,6 +82,20 @@ final class IdleOwners {
         } catch (CompactedRevisionException _) {
             wakeAll();
         }
+    }
+
+    private void skipIfLarge() {
+        var bounds = log.boundsIfLarge(next);
+        if (bounds == null) {
+            wakeAll();
+            return;
+        }
+        keysOf.entrySet().stream()
+                .filter(each -> bounds.overlaps(each.getValue()))
+                .map(Map.Entry::getKey)
+                .toList()
+                .forEach(this::wake);
+        next++;
     }
 
     private void wakeAll() {

@@ -28,13 +28,16 @@ import java.util.List;
 /// A store's change log, plus a record of all changes that compaction does not affect. Few of them
 /// stay in memory, so watches that are behind read the revision files.
 final class LoggedChanges {
+    /// A revision with more is large.
+    static final int RECENT_CHANGES = 64;
+
     private final MemoryDisk disk = new MemoryDisk();
     private final KvStore store =
             new KvStore(
                     disk,
                     StoreOptions.DEFAULT
                             .withCacheBytes(4 << 10)
-                            .withRecentChangesMax(64)
+                            .withRecentChangesMax(RECENT_CHANGES)
                             .withFileBytes(64 << 10));
     private final List<RevisionChanges> all = new ArrayList<>();
     private long index;
@@ -66,6 +69,11 @@ final class LoggedChanges {
     /// Deletes the existing keys of a range, in one revision.
     void delete(KeyRange range) {
         write(new Operation.DeleteRange(range, false));
+    }
+
+    /// Puts and deletes in one revision.
+    void commit(List<Operation> operations) {
+        write(new Operation.Txn(List.of(), operations, List.of()));
     }
 
     Pin pin() {

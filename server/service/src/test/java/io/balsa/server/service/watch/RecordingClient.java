@@ -18,6 +18,7 @@ final class RecordingClient implements WatchClient {
     /// How many more responses with events it accepts.
     int capacity = Integer.MAX_VALUE;
 
+    final List<EventBatch> batches = new ArrayList<>();
     int responses;
     int requestsDone;
 
@@ -45,6 +46,7 @@ final class RecordingClient implements WatchClient {
     public void onEvents(Watcher watcher, EventBatch events, long revision) {
         capacity--;
         responses++;
+        batches.add(events);
         var all = shown.computeIfAbsent(watcher.id(), _ -> new ArrayList<>());
         events.events().forEach(event -> all.add(event.change()));
     }

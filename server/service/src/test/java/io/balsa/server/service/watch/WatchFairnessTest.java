@@ -10,6 +10,8 @@ import io.balsa.server.service.runtime.IdleLane;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.SplittableRandom;
@@ -45,9 +47,10 @@ class WatchFairnessTest {
         hub.turn();
     }
 
-    @Test
-    void overlappingRangesAndLargeRevisionsDoNotDelayAnotherOwner() {
-        for (var i = 0; i < 500; i++) {
+    @ParameterizedTest
+    @ValueSource(ints = {LoggedChanges.RECENT_CHANGES / 2, 500})
+    void overlappingRangesAndLargeRevisionsDoNotDelayAnotherOwner(int keys) {
+        for (var i = 0; i < keys; i++) {
             changes.put("k" + i);
         }
         create(i -> WatchOptions.of(new KeyRange(Bytes.of("a" + i), Bytes.of("l")), 0));
@@ -55,7 +58,9 @@ class WatchFairnessTest {
         hostile.capacity = 2_000;
         changes.delete(KeyRange.prefix(Bytes.of("k")));
 
-        assertHonestIsServedPromptly();
+        for (var round = 0; round < 10; round++) {
+            assertHonestIsServedPromptly();
+        }
         assertThat(hostile.responses).isPositive();
     }
 

@@ -6,6 +6,7 @@ import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
@@ -92,6 +93,27 @@ class WatchHubTest {
         var deletion = client.shown(0).getLast();
         assertThat(deletion.isDelete()).isTrue();
         assertThat(deletion.previous()).isNotNull();
+    }
+
+    @Test
+    void readsTheEventsOfALargeRevisionOnlyAsTheyAreSent() {
+        for (var key = 10_000; key < 15_000; key++) {
+            changes.put("k" + key);
+        }
+        stream.create(WatchOptions.of(KeyRange.prefix(Bytes.of("k")), 0), 1);
+        stream.create(watch("k12345", 0), 2);
+        stream.create(watch("other", 0), 3);
+        settle();
+
+        changes.delete(KeyRange.ALL);
+        settle();
+
+        assertThat(client.shown(1)).hasSize(5_000).isEqualTo(changes.all().getLast().list());
+        assertThat(client.shown(2)).containsExactly(client.shown(1).get(2_345));
+        assertThat(client.shown(3)).isEmpty();
+        assertThat(client.batches)
+                .extracting(batch -> batch.isLarge(false))
+                .containsExactly(true, false);
     }
 
     @Test
@@ -434,6 +456,7 @@ class WatchHubTest {
                     case 4 -> changes.delete(KeyRange.prefix(Bytes.of(key())));
                     case 5, 6 -> hub.turn();
                     case 7 -> finishAnyRead();
+                    case 8 -> writeLargeRevision();
                     default -> changes.put(key());
                 }
             }
@@ -446,6 +469,23 @@ class WatchHubTest {
                 finishAnyRead();
             }
             watches.forEach(this::check);
+        }
+
+        /// Deletes one prefix, and puts keys in no order.
+        private void writeLargeRevision() {
+            var deleted = random.nextInt(1, 6) + "";
+            var operations = new ArrayList<Operation>();
+            random.ints(1, 600)
+                    .distinct()
+                    .limit(2 * LoggedChanges.RECENT_CHANGES)
+                    .mapToObj(Integer::toString)
+                    .filter(key -> !key.startsWith(deleted))
+                    .forEach(key ->
+                            operations.add(new Operation.Put(Bytes.of(key), Bytes.of(key), false)));
+            operations.add(
+                    random.nextInt(operations.size()),
+                    new Operation.DeleteRange(KeyRange.prefix(Bytes.of(deleted)), false));
+            changes.commit(operations);
         }
 
         private void finishAnyRead() {
@@ -466,7 +506,12 @@ class WatchHubTest {
             var start = random.nextLong(1, last + 50);
             var options =
                     new WatchOptions(
-                            keys, start, Filter.NOTHING, random.nextBoolean(), false, false);
+                            keys,
+                            start,
+                            Filter.of(random.nextInt(4) == 0, random.nextInt(4) == 0),
+                            random.nextBoolean(),
+                            false,
+                            false);
             streams.get(random.nextInt(streams.size())).create(options, nextId);
             watches.put(nextId++, options);
         }
@@ -477,6 +522,7 @@ class WatchHubTest {
                 if (each.revision() >= options.startRevision()) {
                     each.list().stream()
                             .filter(change -> options.keys().contains(change.key()))
+                            .filter(options.filter()::passes)
                             .forEach(expected::add);
                 }
             }

@@ -1,42 +1,34 @@
 package io.balsa.kv.store.files;
 
 import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.PagedChanges;
 import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.ValueSource;
-
-import org.jspecify.annotations.Nullable;
+import io.balsa.kv.store.model.ValueUnavailableException;
 
 import java.io.IOException;
-import java.lang.ref.WeakReference;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /// Collects the changes of consecutive revisions from the files, for a watch that is behind.
 final class ChangeBatch {
     /// Beyond this, the revision is completed with key-values that only refer to their values.
     private static final long LOADED_BYTES_MAX = 1 << 20;
 
-    /// A revision with more changes, usually a deletion, is read once for all readers.
-    private static final int SHARED_CHANGES_MIN = 10_000;
-
     private final ValueSource values;
-    private final @Nullable LargeRevisions shared;
+    private final int revisionChangesMax;
     private final long lastRevision;
     private final int changesMax;
     private final List<RevisionChanges> revisions = new ArrayList<>();
     private int changes;
     private long bytes;
 
-    /// @param shared null to read a revision of any size
-    ChangeBatch(
-            ValueSource values,
-            @Nullable LargeRevisions shared,
-            long lastRevision,
-            int changesMax) {
-        this.shared = shared;
+    /// @param revisionChangesMax a revision with more changes is large
+    ChangeBatch(ValueSource values, int revisionChangesMax, long lastRevision, int changesMax) {
+        this.revisionChangesMax = revisionChangesMax;
         this.values = values;
         this.lastRevision = lastRevision;
         this.changesMax = changesMax;
@@ -46,10 +38,12 @@ final class ChangeBatch {
         return revisions;
     }
 
-    /// Adds whole revisions from `first` on, until the batch is full or the file ends.
+    /// Adds whole revisions from `first` on, until the batch is full or the file ends. A large
+    /// revision is a batch of its own.
     void addFrom(RevisionFile file, long first) throws IOException {
         var table = file.table();
         var list = new ArrayList<KeyChange>();
+        var keyBytes = 0L;
         for (var block = table.find(first, -1); block < table.blocks(); block++) {
             for (var records = file.verifiedBlock(table, block); records.next(); ) {
                 if (records.revision() > Math.min(lastRevision, file.name().last())) {
@@ -61,14 +55,18 @@ final class ChangeBatch {
                 if (records.revision() < first) {
                     continue;
                 }
-                if (shared != null && list.size() == SHARED_CHANGES_MIN) {
-                    revisions.add(shared.read(file, records.revision()));
+                list.add(change(records));
+                keyBytes += list.getLast().key().size();
+                if (list.size() > revisionChangesMax || keyBytes > RevisionChanges.KEY_BYTES_MAX) {
+                    if (revisions.isEmpty()) {
+                        revisions.add(large(file, table, records.revision()));
+                    }
                     return;
                 }
-                list.add(change(records));
                 if (records.isLast()) {
                     revisions.add(new RevisionChanges(records.revision(), List.copyOf(list)));
                     list.clear();
+                    keyBytes = 0;
                     if (changes >= changesMax || bytes >= LOADED_BYTES_MAX) {
                         return;
                     }
@@ -87,27 +85,41 @@ final class ChangeBatch {
         return change;
     }
 
-    /// The large revisions that some reader still holds. Each takes about as much memory as its
-    /// keys took in the index, so watches must not have a copy each. Thread-safe.
-    static final class LargeRevisions {
-        private final ValueSource values;
-        private final Map<Long, WeakReference<RevisionChanges>> held = new HashMap<>();
-
-        LargeRevisions(ValueSource values) {
-            this.values = values;
-        }
-
-        synchronized RevisionChanges read(RevisionFile file, long revision) throws IOException {
-            held.values().removeIf(reference -> reference.refersTo(null));
-            var reference = held.get(revision);
-            var changes = reference == null ? null : reference.get();
-            if (changes == null) {
-                var batch = new ChangeBatch(values, null, revision, 1);
-                batch.addFrom(file, revision);
-                changes = batch.revisions.getFirst();
-                held.put(revision, new WeakReference<>(changes));
+    /// Reads a revision once to count its changes. Each of its blocks becomes a page.
+    private RevisionChanges large(RevisionFile file, BlockTable table, long revision)
+            throws IOException {
+        var last = table.find(revision, Integer.MAX_VALUE);
+        var starts = IntStream.builder().add(0);
+        var size = 0;
+        var pages = 0;
+        for (var block = table.find(revision, -1); block <= last; block++) {
+            size += changesIn(file.verifiedBlock(table, block), revision, values).size();
+            if (size > 0) { // The first block may end before the revision.
+                starts.add(size);
+                pages++;
             }
-            return changes;
         }
+        var first = last - pages + 1;
+        var source = values;
+        IntFunction<List<KeyChange>> read =
+                page -> {
+                    try {
+                        return changesIn(file.verifiedBlock(table, first + page), revision, source);
+                    } catch (IOException failure) {
+                        throw new ValueUnavailableException(revision, failure);
+                    }
+                };
+        return new RevisionChanges(revision, new PagedChanges(starts.build().toArray(), read));
+    }
+
+    private static List<KeyChange> changesIn(
+            ChangeReader records, long revision, ValueSource values) throws IOException {
+        var changes = new ArrayList<KeyChange>();
+        while (records.next()) {
+            if (records.revision() == revision && !records.isGap()) {
+                changes.add(records.change(values));
+            }
+        }
+        return changes;
     }
 }

@@ -65,8 +65,6 @@ public final class RevisionFiles implements ValueSource, Closeable {
     /// writes the lost records again from the log.
     private volatile @Nullable IOException syncFailure;
 
-    private final ChangeBatch.LargeRevisions largeRevisions = new ChangeBatch.LargeRevisions(this);
-
     /// Saves one read of a value at a time an allocation, and a copy to the heap.
     private final AtomicReference<@Nullable ByteBuffer> spareBuffer =
             new AtomicReference<>(ByteBuffer.allocateDirect(BlockTable.BLOCK_BYTES_MAX));
@@ -334,19 +332,21 @@ public final class RevisionFiles implements ValueSource, Closeable {
     /// and at least one revision if there is any. If `first` was compacted before the caller's pin
     /// was taken, the result is undefined.
     ///
+    /// @param revisionChangesMax a revision with more changes is large, and is returned alone
     /// @throws ValueUnavailableException if they cannot be read
-    public List<RevisionChanges> changes(long first, long last, int changesMax) {
+    public List<RevisionChanges> changes(
+            long first, long last, int changesMax, int revisionChangesMax) {
         var gap = lost.firstFrom(first);
-        if (gap == null || gap.start().revision() > last) {
-            return intactChanges(first, last, changesMax);
-        } else if (gap.start().revision() <= Math.max(first, Checkpoint.FIRST_CHANGE)) {
+        if (gap != null
+                && gap.start().revision()
+                        <= Math.min(last, Math.max(first, Checkpoint.FIRST_CHANGE))) {
             throw ValueUnavailableException.lost(gap);
         }
-        return intactChanges(first, gap.start().revision() - 1, changesMax);
+        var intact = gap == null ? last : Math.min(last, gap.start().revision() - 1);
+        return read(new ChangeBatch(this, revisionChangesMax, intact, changesMax), first, intact);
     }
 
-    private List<RevisionChanges> intactChanges(long first, long last, int changesMax) {
-        var batch = new ChangeBatch(this, largeRevisions, last, changesMax);
+    private List<RevisionChanges> read(ChangeBatch batch, long first, long last) {
         try (var _ = pins.pin()) {
             for (var next = Math.max(first, Checkpoint.FIRST_CHANGE);
                     next <= last && batch.revisions().isEmpty(); ) {
@@ -379,9 +379,13 @@ public final class RevisionFiles implements ValueSource, Closeable {
     ///
     /// @throws ValueUnavailableException if they cannot be read
     public void forEachChange(long before, long last, Consumer<KeyChange> consumer) {
-        for (var some = changes(before + 1, last, BATCH_CHANGES); !some.isEmpty(); ) {
+        for (var next = before + 1; ; ) {
+            var some = changes(next, last, BATCH_CHANGES, BATCH_CHANGES);
+            if (some.isEmpty()) {
+                return;
+            }
             some.forEach(revision -> revision.list().forEach(consumer));
-            some = changes(some.getLast().revision() + 1, last, BATCH_CHANGES);
+            next = some.getLast().revision() + 1;
         }
     }
 

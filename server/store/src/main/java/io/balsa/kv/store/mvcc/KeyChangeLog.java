@@ -1,7 +1,8 @@
 package io.balsa.kv.store.mvcc;
 
 import io.balsa.kv.store.files.RevisionFiles;
-import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
@@ -15,7 +16,8 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 /// The changes of every revision since the last compaction. Watches read from it.
 ///
 /// The latest few thousand changes are in memory, where they share their key-values with the index.
-/// Older ones are read from the [RevisionFiles].
+/// Older ones are read from the [RevisionFiles], and so is a [large][RevisionChanges#isLarge]
+/// revision, page by page.
 ///
 /// There is a single writer. Any thread can read without locking and sees only complete revisions.
 public final class KeyChangeLog {
@@ -25,7 +27,7 @@ public final class KeyChangeLog {
     private final RevisionFiles files;
     private final int recentChangesMax;
 
-    /// The latest revisions, each at its number modulo the length.
+    /// The latest revisions, each at its number modulo the length. Null for a large one.
     private final AtomicReferenceArray<@Nullable RevisionChanges> recent;
 
     // The sizes of those revisions, so that dropping one need not fetch it into the CPU's cache.
@@ -43,8 +45,18 @@ public final class KeyChangeLog {
     private volatile long firstRecent = MvccStore.FIRST_REVISION + 1;
 
     private volatile Runnable listener = () -> {};
+    private volatile @Nullable KeyBounds latestLarge;
+
     private long recentChanges;
     private long recentKeyBytes;
+
+    /// The smallest and the largest key that a revision has changed.
+    public record KeyBounds(long revision, Bytes first, Bytes last) {
+        public boolean overlaps(KeyRange keys) {
+            return keys.contains(first)
+                    || (first.compareTo(keys.key()) <= 0 && keys.key().compareTo(last) <= 0);
+        }
+    }
 
     KeyChangeLog(RevisionFiles files, int recentChangesMax) {
         this.files = files;
@@ -73,7 +85,14 @@ public final class KeyChangeLog {
 
     /// Whether [#since] needs no disk for `revision` at this instant.
     public boolean isInMemory(long revision) {
-        return Math.max(revision, MvccStore.FIRST_REVISION + 1) >= firstRecent;
+        var first = Math.max(revision, MvccStore.FIRST_REVISION + 1);
+        return first > lastRevision || (first >= firstRecent && recent.get(slot(first)) != null);
+    }
+
+    /// Lets readers of other keys skip a large revision. Null unless it is the latest large one.
+    public @Nullable KeyBounds boundsIfLarge(long revision) {
+        var bounds = latestLarge;
+        return bounds != null && bounds.revision == revision ? bounds : null;
     }
 
     /// The changes from `revision` on, in order: complete revisions with about `changesMax`
@@ -88,7 +107,7 @@ public final class KeyChangeLog {
             return found;
         }
         try {
-            return uncompacted(revision, files.changes(revision, lastRevision, changesMax));
+            return uncompacted(revision, onDisk(revision, lastRevision, changesMax));
         } catch (ValueUnavailableException failure) {
             uncompacted(revision, List.of());
             if (failure.isLost()) {
@@ -103,7 +122,7 @@ public final class KeyChangeLog {
     ///
     /// @throws ValueUnavailableException if the changes have been cleaned, or cannot be read
     public List<RevisionChanges> onDisk(long first, long last, int changesMax) {
-        return files.changes(first, last, changesMax);
+        return files.changes(first, last, changesMax, recentChangesMax);
     }
 
     /// Like [#since], but returns null rather than read the disk.
@@ -135,11 +154,7 @@ public final class KeyChangeLog {
             throw new CompactedRevisionException(now.changesFrom());
         }
         if (!found.isEmpty() && found.getFirst().revision() == now.compacted()) {
-            var changes =
-                    found.getFirst().list().stream()
-                            .map(change -> new KeyChange(change.keyValue(), null))
-                            .toList();
-            found.set(0, new RevisionChanges(now.compacted(), changes));
+            found.set(0, found.getFirst().withoutPrevious());
         }
         return found;
     }
@@ -149,20 +164,29 @@ public final class KeyChangeLog {
     }
 
     /// Publishes the changes of the next revision, which are in the files already.
-    void append(RevisionChanges changes) {
-        recentChanges += changes.list().size();
-        var bytes = keyBytes(changes);
+    void append(long revision, PendingRevision changes) {
+        if (changes.size() > recentChangesMax
+                || changes.keyBytes() > RevisionChanges.KEY_BYTES_MAX) {
+            latestLarge = new KeyBounds(revision, changes.firstKey(), changes.lastKey());
+            keep(revision, null, 1, 0);
+        } else {
+            var list = changes.size() == 1 ? List.of(changes.getFirst()) : List.copyOf(changes);
+            keep(revision, new RevisionChanges(revision, list), list.size(), changes.keyBytes());
+        }
+        lastRevision = revision;
+        listener.run();
+    }
+
+    private void keep(long revision, @Nullable RevisionChanges changes, int count, long bytes) {
+        recentChanges += count;
         recentKeyBytes += bytes;
-        while (firstRecent < changes.revision()
-                && (recentChanges > recentChangesMax || recentKeyBytes > RECENT_KEY_BYTES_MAX)) {
+        while (recentChanges > recentChangesMax || recentKeyBytes > RECENT_KEY_BYTES_MAX) {
             dropOldest();
         }
-        var slot = slot(changes.revision());
-        changeCounts[slot] = changes.list().size();
+        var slot = slot(revision);
+        changeCounts[slot] = count;
         keyBytes[slot] = bytes;
         recent.setRelease(slot, changes);
-        lastRevision = changes.revision();
-        listener.run();
     }
 
     private void dropOldest() {
@@ -172,14 +196,6 @@ public final class KeyChangeLog {
         recent.setRelease(slot, null);
         recentChanges -= changeCounts[slot];
         recentKeyBytes -= keyBytes[slot];
-    }
-
-    private static long keyBytes(RevisionChanges changes) {
-        var bytes = 0L;
-        for (var change : changes.list()) {
-            bytes += change.key().size();
-        }
-        return bytes;
     }
 
     /// Removes the changes before the compacted revision.
@@ -200,6 +216,7 @@ public final class KeyChangeLog {
     /// Continues after a restore or a skip. Earlier changes are read from the files.
     void reset(Revisions restored) {
         revisions = restored;
+        latestLarge = null;
         forgetRecent();
         firstRecent = restored.last() + 1;
         lastRevision = restored.last();

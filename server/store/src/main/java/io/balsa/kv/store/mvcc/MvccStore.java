@@ -10,11 +10,9 @@ import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.lease.LeaseCommands;
 import io.balsa.kv.store.lease.LeaseTable;
 import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.LostChanges;
-import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.StoreCounters;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.ValueSource;
@@ -55,7 +53,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     private final LeaseTable leases = new LeaseTable();
 
     /// The changes since the last commit.
-    private final List<KeyChange> changes = new ArrayList<>();
+    private PendingRevision changes = new PendingRevision();
 
     private long revision = FIRST_REVISION;
     private long compactedRevision = NEVER_COMPACTED;
@@ -168,7 +166,7 @@ public final class MvccStore implements LeaseCommands.Keys {
             }
             historySize.add(old, keyValue.modRevision(), keyValue.version() == 0);
         }
-        changes.add(new KeyChange(keyValue, old));
+        changes.add(keyValue, old);
     }
 
     /// Creates a revision from the changes since the last call, if there are any.
@@ -177,14 +175,14 @@ public final class MvccStore implements LeaseCommands.Keys {
     @Override
     public void commit() {
         if (!changes.isEmpty()) {
-            log.append(new RevisionChanges(++revision, writeChanges()));
+            log.append(++revision, writeChanges());
         }
         history.sweep();
     }
 
-    private List<KeyChange> writeChanges() {
-        var written = List.copyOf(changes);
-        changes.clear();
+    private PendingRevision writeChanges() {
+        var written = changes;
+        changes = new PendingRevision();
         files.append(written);
         cache.onWritten(written);
         return written;
@@ -440,7 +438,7 @@ public final class MvccStore implements LeaseCommands.Keys {
         if (!changes.isEmpty()) {
             files.importChange(changes.getFirst(), isLast);
             cache.onWritten(changes);
-            changes.clear();
+            changes = new PendingRevision();
         }
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.store.LoggedStore;
-import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
@@ -177,17 +176,31 @@ class KeyChangeLogTest {
     }
 
     @Test
-    void readersShareOneCopyOfALargeRevision() throws Exception {
-        var large = new LoggedStore(StoreOptions.DEFAULT.withRecentChangesMax(1));
-        for (var i = 0; i < 10_500; i++) {
-            large.put("key-" + i, "");
+    void keepsALargeRevisionOnTheDiskAndReturnsItAlone() throws Exception {
+        var before = append(1);
+        var large = append(50 * RECENT);
+        var after = append(1);
+
+        assertThat(log.isInMemory(3)).isFalse();
+        assertThat(log.since(2, Integer.MAX_VALUE)).containsExactly(before);
+        assertThat(log.since(3, Integer.MAX_VALUE))
+                .containsExactly(large)
+                .allMatch(RevisionChanges::isLarge);
+        assertThat(log.since(3, 1).getFirst().list().reversed()).isEqualTo(large.list().reversed());
+        assertThat(log.sinceIfInMemory(4, 1)).containsExactly(after);
+    }
+
+    @Test
+    void aRevisionWithFewLongKeysIsLargeToo() throws Exception {
+        for (var key = 0; key < 3; key++) {
+            store.put(key + "k".repeat(400_000), "");
         }
-        var deletion = large.delete(KeyRange.ALL).revision();
-        large.put("later", "");
+        var deletion = store.delete(KeyRange.ALL).revision();
+        store.compact(deletion);
 
-        var first = large.store.changes().since(deletion, 1).getFirst();
+        var changes = log.since(deletion, 1).getFirst();
 
-        assertThat(first.list()).hasSize(10_500);
-        assertThat(large.store.changes().since(deletion - 1, 100).getLast()).isSameAs(first);
+        assertThat(changes.isLarge()).isTrue();
+        assertThat(changes.list()).hasSize(3).allMatch(change -> change.previous() == null);
     }
 }

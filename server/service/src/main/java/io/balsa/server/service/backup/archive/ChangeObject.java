@@ -41,6 +41,11 @@ public record ChangeObject(
             return out.size();
         }
 
+        /// Forgets what was added since it had this [#size].
+        public void truncate(int size) {
+            out.truncate(size);
+        }
+
         public byte[] finish(ObjectName name, List<RevisionMark> marks, LeaseChanges leases)
                 throws IOException {
             out.endKeyValues();

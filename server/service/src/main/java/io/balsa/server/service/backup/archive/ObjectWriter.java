@@ -43,6 +43,10 @@ final class ObjectWriter {
         return buffer.position();
     }
 
+    void truncate(int size) {
+        buffer.position(size);
+    }
+
     void number(long number) {
         VersionFormat.putNumber(reserve(VersionFormat.NUMBER_BYTES_MAX), number);
     }
