@@ -18,7 +18,7 @@ class WordsTest {
                     "tests/architecture/src/test/resources/io/balsa/architecture/banned-words.txt");
     private static final Pattern NO_NAME_FOR_A_TYPE =
             Pattern.compile(".*(Impl|Manager|Helpers?|Utils?)");
-    private static final Pattern GETTER = Pattern.compile("get[A-Z].*");
+    private static final Pattern GETTER = Pattern.compile("get(?!And[A-Z])[A-Z].*");
 
     /// Machine-specific paths, package registries, unfinished work, sleeps, mocks and disabled
     /// tests. The brackets keep these patterns from matching themselves.
@@ -48,7 +48,8 @@ class WordsTest {
                 .isEmpty();
     }
 
-    /// Spring binds properties through JavaBean getters.
+    /// Spring binds properties through JavaBean getters. A `getAnd…` method is a write, as in
+    /// `AtomicReference`.
     @Test
     void queriesAreNouns() {
         assertThat(Syntax.methods())
