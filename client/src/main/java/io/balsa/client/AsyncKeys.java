@@ -51,12 +51,12 @@ public final class AsyncKeys {
         return new AsyncKeys(callContext, writer, watches, timeout);
     }
 
-    /// Writes a key without a lease. The response contains the previous key-value.
+    /// Writes a key without a lease.
     public CompletableFuture<KvResponse.Put> put(String key, String value) {
         return put(Bytes.of(key), Bytes.of(value));
     }
 
-    /// Writes a key without a lease. The response contains the previous key-value.
+    /// Writes a key without a lease.
     public CompletableFuture<KvResponse.Put> put(Bytes key, Bytes value) {
         return put(key, value, 0);
     }
@@ -69,11 +69,17 @@ public final class AsyncKeys {
         return put(putRequest(key, value).setLease(lease));
     }
 
-    /// Like [#put(Bytes, Bytes, long)], but without reading the previous value. So it also works if
-    /// that is lost.
-    public CompletableFuture<KvResponse.Origin> overwrite(Bytes key, Bytes value, long lease) {
-        return write(KVGrpc.getPutMethod(), putRequest(key, value).setLease(lease).build())
-                .thenApply(response -> KvResponse.Origin.of(response.getHeader()));
+    /// Writes a key without a lease, and returns the previous key-value.
+    public CompletableFuture<KvResponse.PutWithPrevious> getAndPut(String key, String value) {
+        return getAndPut(Bytes.of(key), Bytes.of(value), 0);
+    }
+
+    /// Like [#put(Bytes, Bytes, long)], and returns the previous key-value (etcd's `prev_kv`). It
+    /// also requires read permission, and fails if the previous value is lost.
+    public CompletableFuture<KvResponse.PutWithPrevious> getAndPut(
+            Bytes key, Bytes value, long lease) {
+        var put = putRequest(key, value).setLease(lease).setPrevKv(true);
+        return write(KVGrpc.getPutMethod(), put.build()).thenApply(KvResponse.PutWithPrevious::of);
     }
 
     private static PutRequest.Builder putRequest(Bytes key, Bytes value) {
@@ -86,9 +92,9 @@ public final class AsyncKeys {
     }
 
     private CompletableFuture<KvResponse.Put> put(PutRequest.Builder put) {
-        return write(KVGrpc.getPutMethod(), put.setPrevKv(true).build())
-                .thenApply(response ->
-                        KvResponse.Put.of(response, KvResponse.Origin.of(response.getHeader())));
+        return write(KVGrpc.getPutMethod(), put.build())
+                .thenApply(
+                        response -> new KvResponse.Put(KvResponse.Origin.of(response.getHeader())));
     }
 
     /// Deletes all keys in a range.

@@ -19,7 +19,7 @@ public final class Keys {
         return new Keys(keys.withTimeout(timeout));
     }
 
-    /// Writes a key and value, both encoded as UTF-8. The response contains the previous key-value.
+    /// Writes a key and value, both encoded as UTF-8.
     ///
     /// @throws IllegalArgumentException if either contains an unpaired surrogate, which UTF-8
     ///   cannot represent
@@ -42,9 +42,14 @@ public final class Keys {
         return BlockingCalls.change(keys.put(key, value, lease));
     }
 
-    /// See [AsyncKeys#overwrite].
-    public KvResponse.Origin overwrite(Bytes key, Bytes value, long lease) {
-        return BlockingCalls.change(keys.overwrite(key, value, lease));
+    /// See [AsyncKeys#getAndPut(String, String)].
+    public KvResponse.PutWithPrevious getAndPut(String key, String value) {
+        return BlockingCalls.change(keys.getAndPut(key, value));
+    }
+
+    /// See [AsyncKeys#getAndPut(Bytes, Bytes, long)].
+    public KvResponse.PutWithPrevious getAndPut(Bytes key, Bytes value, long lease) {
+        return BlockingCalls.change(keys.getAndPut(key, value, lease));
     }
 
     /// See [AsyncKeys#putKeepingLease].

@@ -27,12 +27,15 @@ public sealed interface KvResponse {
     }
 
     /// The response to a put.
+    record Put(Origin origin) implements KvResponse {}
+
+    /// The response to [AsyncKeys#getAndPut].
     ///
-    /// @param previous the key-value that was overwritten
-    record Put(Origin origin, Optional<KeyValue> previous) implements KvResponse {
-        static Put of(PutResponse response, Origin origin) {
-            return new Put(
-                    origin,
+    /// @param previous the key-value that was overwritten; empty if the key did not exist
+    record PutWithPrevious(Origin origin, Optional<KeyValue> previous) implements KvResponse {
+        static PutWithPrevious of(PutResponse response) {
+            return new PutWithPrevious(
+                    Origin.of(response.getHeader()),
                     response.hasPrevKv()
                             ? Optional.of(KeyValue.of(response.getPrevKv()))
                             : Optional.empty());
@@ -84,7 +87,7 @@ public sealed interface KvResponse {
 
         private static KvResponse step(ResponseOp response, Origin origin) {
             return switch (response.getResponseCase()) {
-                case RESPONSE_PUT -> Put.of(response.getResponsePut(), origin);
+                case RESPONSE_PUT -> new Put(origin);
                 case RESPONSE_DELETE_RANGE -> Deleted.of(response.getResponseDeleteRange(), origin);
                 case RESPONSE_TXN -> Committed.of(response.getResponseTxn(), origin);
                 case RESPONSE_RANGE, RESPONSE_NOT_SET ->

@@ -5,6 +5,9 @@ import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RequestOp;
 
 /// An operation in a [Transaction]. Immutable.
+///
+/// Puts and deletes do not return previous key-values. To get them, add a [#get] or [#range] before
+/// the write.
 public final class Operation {
     private final RequestOp request;
 
@@ -26,7 +29,7 @@ public final class Operation {
                         .setKey(key.toProto())
                         .setValue(value.toProto())
                         .setLease(lease);
-        return new Operation(RequestOp.newBuilder().setRequestPut(put.setPrevKv(true)));
+        return new Operation(RequestOp.newBuilder().setRequestPut(put));
     }
 
     /// Updates an existing key and keeps its lease.
@@ -36,7 +39,7 @@ public final class Operation {
                         .setKey(key.toProto())
                         .setValue(value.toProto())
                         .setIgnoreLease(true);
-        return new Operation(RequestOp.newBuilder().setRequestPut(put.setPrevKv(true)));
+        return new Operation(RequestOp.newBuilder().setRequestPut(put));
     }
 
     /// Deletes a key.

@@ -81,7 +81,7 @@ class EtcdContractIT {
         var first = keys.put("a1", "1");
         keys.put("a2", "3");
         keys.put("a3", "2");
-        var last = keys.put("a1", "4");
+        var last = keys.getAndPut("a1", "4");
         assertThat(last.previous().orElseThrow().text()).isEqualTo("1");
 
         var all = RangeQuery.of(KeyRange.startingWith("a"));

@@ -49,7 +49,7 @@ class ExactlyOnceIT {
         keys.put(KEY, Bytes.of("first")).get(60, TimeUnit.SECONDS);
 
         lossy.dropResponses();
-        var second = keys.put(KEY, Bytes.of("second"));
+        var second = keys.getAndPut(KEY, Bytes.of("second"), 0);
         LiveCluster.await(() -> direct.keys().text("k").orElse("").equals("second"));
         assertThat(second).isNotDone();
         lossy.close();

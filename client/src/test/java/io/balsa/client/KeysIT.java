@@ -20,8 +20,8 @@ class KeysIT {
     void putsGetsAndDeletes() throws Exception {
         var keys = cluster.client(List.of(cluster.alone())).keys();
 
-        var first = keys.put("a", "1");
-        var second = keys.put("a", "2");
+        var first = keys.getAndPut("a", "1");
+        var second = keys.getAndPut("a", "2");
 
         assertThat(first.previous()).isEmpty();
         assertThat(first.origin().member()).isEqualTo(1);

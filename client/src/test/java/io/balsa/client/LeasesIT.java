@@ -52,8 +52,8 @@ class LeasesIT {
         assertThat(keys.commit(Transaction.when(Condition.absent("a")).then(put)).succeeded())
                 .isTrue();
         keys.putKeepingLease(key, Bytes.of("2"));
-        var kept = keys.put("a", "3").previous().orElseThrow();
-        var removed = keys.put("a", "4").previous().orElseThrow();
+        var kept = keys.getAndPut("a", "3").previous().orElseThrow();
+        var removed = keys.getAndPut("a", "4").previous().orElseThrow();
 
         assertThat(kept.lease()).isEqualTo(id);
         assertThat(removed.lease()).isZero();

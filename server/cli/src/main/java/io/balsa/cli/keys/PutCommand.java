@@ -6,7 +6,6 @@ import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.LeaseIdConverter;
 import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.Table;
-import io.balsa.client.KvResponse;
 
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -65,9 +64,8 @@ public final class PutCommand implements Callable<Integer> {
                             keys ->
                                     lease.isKept
                                             ? keys.putKeepingLease(name, bytes)
-                                                    .thenApply(KvResponse::origin)
-                                            : keys.overwrite(name, bytes, lease.id));
-            command.getOut().print(text(put.revision()));
+                                            : keys.put(name, bytes, lease.id));
+            command.getOut().print(text(put.origin().revision()));
             command.getOut().flush();
         }
         return ExitCode.OK;

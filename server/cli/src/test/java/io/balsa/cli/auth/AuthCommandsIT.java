@@ -53,6 +53,25 @@ class AuthCommandsIT {
     }
 
     @Test
+    void aWriteOnlyUserPutsAndDeletes() throws Exception {
+        endpoints = TestCluster.endpoint(cluster.alone());
+        does("user", "add", "root:secret");
+        does("user", "grant-role", "root", "root");
+        does("user", "add", "ann:word");
+        does("role", "add", "writers");
+        does("role", "grant-permission", "writers", "a", "--access", "write");
+        does("user", "grant-role", "ann", "writers");
+        does("auth", "enable");
+
+        does("put", "a", "1", "--user", "ann:word");
+        does("put", "a", "2", "--keep-lease", "--user", "ann:word");
+        does("txn", "--put", "a", "3", "--user", "ann:word");
+        does("txn", "--update", "a", "4", "--user", "ann:word");
+        assertThat(run("get", "a", "--user", "ann:word").err()).contains("permission denied");
+        does("del", "a", "--user", "ann:word");
+    }
+
+    @Test
     void listsUsersAsJsonAndBenchmarksAsAUser() throws Exception {
         endpoints = TestCluster.endpoint(cluster.alone());
         does("user", "add", "root:secret");

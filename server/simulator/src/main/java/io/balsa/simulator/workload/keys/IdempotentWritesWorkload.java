@@ -124,10 +124,16 @@ public final class IdempotentWritesWorkload implements Workload {
                                     Transaction.when(Condition.exists(key))
                                             .then(put)
                                             .otherwise(put))
-                            : keys.put(key, value);
+                            : put(keys, key, value);
             inFlight++;
             context.world().whenDone(response, (result, failure) -> onEnd(value, result, failure));
             return response;
+        }
+
+        /// Every other put requests the previous key-value, which its session then has to keep.
+        private CompletableFuture<? extends KvResponse> put(
+                AsyncKeys keys, String key, String value) {
+            return writes % 2 == 0 ? keys.getAndPut(key, value) : keys.put(key, value);
         }
 
         /// Some writes time out early, which leaves their outcome open.

@@ -78,9 +78,7 @@ public enum Problem {
     /// The changes of a `Command.Replay` are malformed, or do not fit the store's keys.
     INVALID_REPLAY(Category.INVALID, "the replayed changes do not continue this store's history"),
     /// The request needs a value that `Command.DeclareLost` covers.
-    VALUE_LOST(
-            Category.CONFLICT,
-            "value is lost: put or delete the key without prev_kv (in Java, Keys.overwrite)");
+    VALUE_LOST(Category.CONFLICT, "value is lost: put or delete the key without prev_kv");
 
     private final Category category;
     private final String message;

@@ -5,7 +5,6 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.client.Bytes;
 import io.balsa.client.ClientOptions;
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;
@@ -363,14 +362,14 @@ class DamagedValuesTest {
     }
 
     @Test
-    void aPutOfTheJavaClientOverALostValueNamesTheCallThatWorks() throws IOException {
+    void theJavaClientPutsOverALostValueUnlessItRequestsThatValue() throws IOException {
         var server = withALostValue();
         var keys = members.client().javaClient(ClientOptions.of(server.address())).asyncKeys();
 
-        assertThatThrownBy(() -> members.await(keys.put(key(7), "again")))
-                .hasMessageContainingAll("value is lost", "prev_kv", "Keys.overwrite");
+        assertThatThrownBy(() -> members.await(keys.getAndPut(key(7), "again")))
+                .hasMessageContainingAll("value is lost", "prev_kv");
 
-        members.await(keys.overwrite(Bytes.of(key(7)), Bytes.of("again"), 0));
+        members.await(keys.put(key(7), "again"));
         assertThat(get(server, 7)).isEqualTo("again");
     }
 
