@@ -28,13 +28,13 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> {
 
     @Override
     public @Nullable V put(K key, V value) {
-        return entries.put(key, value, 0, KeysMap::always).join().before();
+        return entries.getAndPut(key, value, 0, KeysMap::always).join();
     }
 
     @Override
     @SuppressWarnings("unchecked")
     public @Nullable V remove(@Nullable Object key) {
-        return key == null ? null : entries.remove((K) key, KeysMap::always).join().before();
+        return key == null ? null : entries.getAndRemove((K) key).join();
     }
 
     @Override

@@ -42,21 +42,33 @@ record KeysMap<K, V>(AsyncKeys keys, AsyncLeases leases, Bytes prefix) {
         return ValueFormat.decode(keyValue.value());
     }
 
-    /// Writes an entry if the condition holds, and returns the previous value.
+    /// Writes an entry if the condition holds, and returns whether it did.
     ///
     /// @param millis the entry's TTL; 0 for none
-    CompletableFuture<Change<V>> put(
+    CompletableFuture<Boolean> put(K key, V value, long millis, Function<Bytes, Condition[]> when) {
+        var name = key(key);
+        return write(name, value, millis, put -> Transaction.when(when.apply(name)).then(put))
+                .thenApply(KvResponse.Committed::succeeded);
+    }
+
+    /// Like [#put], but returns the previous value; null for none.
+    CompletableFuture<@Nullable V> getAndPut(
             K key, V value, long millis, Function<Bytes, Condition[]> when) {
         var name = key(key);
+        return write(name, value, millis, put -> readAndChange(name, when, put))
+                .thenApply(done -> done.page(0).first().map(KeysMap::<V>value).orElse(null));
+    }
+
+    private CompletableFuture<KvResponse.Committed> write(
+            Bytes name, V value, long millis, Function<Operation, Transaction> transaction) {
         var bytes = ValueFormat.encode(value);
         if (millis == 0) {
-            return change(name, when, Operation.put(name, bytes, 0));
+            return keys.commit(transaction.apply(Operation.put(name, bytes, 0)));
         }
         return leases.grant(Duration.ofMillis(millis))
                 .thenCompose(lease ->
-                        change(name, when, Operation.put(name, bytes, lease.id()))
-                                .whenComplete(
-                                        (change, failure) -> revokeAfter(millis, lease.id())));
+                        keys.commit(transaction.apply(Operation.put(name, bytes, lease.id())))
+                                .whenComplete((done, failure) -> revokeAfter(millis, lease.id())));
     }
 
     /// The cluster may grant a longer TTL than requested, so this process revokes the lease on
@@ -66,29 +78,26 @@ record KeysMap<K, V>(AsyncKeys keys, AsyncLeases leases, Bytes prefix) {
                 .execute(() -> Results.ignore(leases.revoke(lease)));
     }
 
-    /// Removes an entry if the condition holds, and returns the previous value.
-    CompletableFuture<Change<V>> remove(K key, Function<Bytes, Condition[]> when) {
+    /// Removes an entry if the condition holds, and returns whether it did.
+    CompletableFuture<Boolean> remove(K key, Function<Bytes, Condition[]> when) {
         var name = key(key);
-        return change(name, when, Operation.delete(KeyRange.of(name)));
+        var delete = Operation.delete(KeyRange.of(name));
+        return keys.commit(Transaction.when(when.apply(name)).then(delete))
+                .thenApply(KvResponse.Committed::succeeded);
     }
 
-    /// @param succeeded whether the condition held
-    /// @param before the previous value; null for none
-    record Change<V>(boolean succeeded, @Nullable V before) {}
+    /// Removes an entry, and returns its value; null for none.
+    CompletableFuture<@Nullable V> getAndRemove(K key) {
+        var name = key(key);
+        var delete = Operation.delete(KeyRange.of(name));
+        return keys.commit(readAndChange(name, KeysMap::always, delete))
+                .thenApply(done -> done.page(0).first().map(KeysMap::<V>value).orElse(null));
+    }
 
-    private CompletableFuture<Change<V>> change(
-            Bytes name, Function<Bytes, Condition[]> when, Operation what) {
+    private static Transaction readAndChange(
+            Bytes name, Function<Bytes, Condition[]> when, Operation change) {
         var read = Operation.range(RangeQuery.of(KeyRange.of(name)));
-        var change = Transaction.when(when.apply(name)).then(read, what).otherwise(read);
-        return keys.commit(change)
-                .thenApply(done -> {
-                    var page = (KvResponse.Page) done.results().get(0);
-                    var before =
-                            page.keyValues().isEmpty()
-                                    ? null
-                                    : KeysMap.<V>value(page.keyValues().get(0));
-                    return new Change<>(done.succeeded(), before);
-                });
+        return Transaction.when(when.apply(name)).then(read, change).otherwise(read);
     }
 
     static Condition[] always(Bytes key) {

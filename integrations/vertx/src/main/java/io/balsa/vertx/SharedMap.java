@@ -1,7 +1,5 @@
 package io.balsa.vertx;
 
-import io.balsa.client.Bytes;
-import io.balsa.client.Condition;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.AsyncMap;
@@ -13,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /// Adapts a [KeysMap] to Vert.x.
 final class SharedMap<K, V> implements AsyncMap<K, V> {
@@ -31,11 +28,6 @@ final class SharedMap<K, V> implements AsyncMap<K, V> {
         return Future.fromCompletionStage(result, vertx.getOrCreateContext());
     }
 
-    private Future<@Nullable V> put(
-            K key, V value, long millis, Function<Bytes, Condition[]> when) {
-        return future(entries.put(key, value, millis, when).thenApply(KeysMap.Change::before));
-    }
-
     @Override
     public Future<@Nullable V> get(K key) {
         return future(entries.get(key));
@@ -48,7 +40,7 @@ final class SharedMap<K, V> implements AsyncMap<K, V> {
 
     @Override
     public Future<Void> put(K key, V value, long millis) {
-        return put(key, value, millis, KeysMap::always).mapEmpty();
+        return future(entries.put(key, value, millis, KeysMap::always)).mapEmpty();
     }
 
     @Override
@@ -58,18 +50,17 @@ final class SharedMap<K, V> implements AsyncMap<K, V> {
 
     @Override
     public Future<@Nullable V> putIfAbsent(K key, V value, long millis) {
-        return put(key, value, millis, KeysMap::ifAbsent);
+        return future(entries.getAndPut(key, value, millis, KeysMap::ifAbsent));
     }
 
     @Override
     public Future<@Nullable V> remove(K key) {
-        return future(entries.remove(key, KeysMap::always).thenApply(KeysMap.Change::before));
+        return future(entries.getAndRemove(key));
     }
 
     @Override
     public Future<Boolean> removeIfPresent(K key, V value) {
-        return future(
-                entries.remove(key, KeysMap.ifValue(value)).thenApply(KeysMap.Change::succeeded));
+        return future(entries.remove(key, KeysMap.ifValue(value)));
     }
 
     @Override
@@ -79,7 +70,7 @@ final class SharedMap<K, V> implements AsyncMap<K, V> {
 
     @Override
     public Future<@Nullable V> replace(K key, V value, long millis) {
-        return put(key, value, millis, KeysMap::ifPresent);
+        return future(entries.getAndPut(key, value, millis, KeysMap::ifPresent));
     }
 
     @Override
@@ -89,9 +80,7 @@ final class SharedMap<K, V> implements AsyncMap<K, V> {
 
     @Override
     public Future<Boolean> replaceIfPresent(K key, V expected, V value, long millis) {
-        return future(
-                entries.put(key, value, millis, KeysMap.ifValue(expected))
-                        .thenApply(KeysMap.Change::succeeded));
+        return future(entries.put(key, value, millis, KeysMap.ifValue(expected)));
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.client.Bytes;
 import io.balsa.client.KeyRange;
 import io.balsa.embedded.EmbeddedMember;
 import io.balsa.embedded.MemberOptions;
@@ -72,6 +73,25 @@ class VertxClusterIT {
             var left = member.client().keys().range(KeyRange.startingWith(CLUSTER));
             assertThat(left.origin().revision()).isGreaterThan(1);
             assertThat(left.count()).isZero();
+        }
+    }
+
+    @Test
+    void aPutDoesNotReadThePreviousValue(@TempDir Path directory) throws Exception {
+        var options =
+                MemberOptions.standalone(directory).with("raft.log_segment_bytes", "" + (4 << 20));
+        try (var member = EmbeddedMember.start(options)) {
+            var keys = member.client().keys();
+            var node = join(member);
+            var map = node.sharedData().<String, String>getAsyncMap("stock").await();
+            map.put("pears", "1").await();
+            var entry = keys.range(KeyRange.startingWith(CLUSTER + "maps/stock/")).first();
+            keys.put(entry.orElseThrow().key(), Bytes.of("?cannot be decoded"));
+
+            map.put("pears", "2").await();
+
+            assertThat(map.get("pears").await()).isEqualTo("2");
+            node.close().toCompletionStage().toCompletableFuture().get(60, SECONDS);
         }
     }
 
