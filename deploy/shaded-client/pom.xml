@@ -104,7 +104,7 @@
         <artifactId>maven-shade-plugin</artifactId>
         <configuration>
           <filters combine.children="append">
-            <!-- Enough to read a private key in PKCS #1 or SEC 1. -->
+            <!-- Enough to read a private key in PKCS #1 or SEC 1, and name constraints. -->
             <filter>
               <artifact>org.bouncycastle:*</artifact>
               <includes>

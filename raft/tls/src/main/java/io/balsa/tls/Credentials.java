@@ -25,8 +25,8 @@ import javax.net.ssl.SSLContext;
 /// logged once and the old ones stay in use. The revocation list is the exception: while it is
 /// invalid, every certificate is rejected, because the old list may lack a revocation.
 ///
-/// Each reload creates a new [SSLContext] with an empty session cache, so a session whose
-/// certificate is no longer trusted cannot be resumed.
+/// Each reload creates a new [SSLContext]. Its engines resume no sessions, so every connection
+/// verifies the other side's certificate.
 public final class Credentials implements AutoCloseable {
     /// How often the files are polled. A change takes effect within two polls.
     public static final Duration RELOAD_INTERVAL = Duration.ofSeconds(2);

@@ -81,18 +81,15 @@ record LoadedCredentials(
         }
     }
 
-    /// A context with an empty session cache, which presents the certificates and trusts the CAs.
+    /// A context that presents the certificates and trusts the CAs.
     SSLContext newContext(RevocationList revocations) {
         try {
             var keys = own == null && verifier == null ? generated() : own;
-            var context = SSLContext.getInstance("TLS");
-            context.init(
+            return NonResumingContext.of(
                     keys == null ? null : new KeyManager[] {keys},
                     verifier == null
                             ? InsecureTrustManagerFactory.INSTANCE.getTrustManagers()
-                            : new TrustManager[] {verifier.with(revocations)},
-                    null);
-            return context;
+                            : new TrustManager[] {verifier.with(revocations)});
         } catch (GeneralSecurityException | IOException broken) {
             throw new IllegalStateException("this JVM does not support TLS", broken);
         }

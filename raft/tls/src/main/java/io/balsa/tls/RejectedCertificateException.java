@@ -2,7 +2,7 @@ package io.balsa.tls;
 
 import java.security.cert.CertificateException;
 
-/// A certificate from a trusted CA is rejected for another reason, which [TlsFailures] reports.
+/// A certificate is rejected for a reason other than an unknown CA, which [TlsFailures] reports.
 final class RejectedCertificateException extends CertificateException {
     private static final long serialVersionUID = 1;
 

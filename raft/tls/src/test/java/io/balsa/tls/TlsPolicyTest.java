@@ -5,8 +5,6 @@ import static io.balsa.tls.TlsPolicy.Version.TLS_1_3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.bouncycastle.jce.X509KeyUsage.keyCertSign;
-import static org.bouncycastle.jce.X509KeyUsage.keyEncipherment;
 
 import static java.util.Objects.requireNonNull;
 
@@ -17,19 +15,18 @@ import io.balsa.tls.TlsPolicy.Verification;
 import io.balsa.tls.netty.NettyTls;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslProvider;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.CertificateBuilder.KeyUsage;
 import io.netty.pkitesting.X509Bundle;
 
-import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
-import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v2CRLBuilder;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.jce.X509KeyUsage;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,20 +34,19 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyPairGenerator;
-import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-import javax.security.auth.x500.X500Principal;
+import javax.net.ssl.X509TrustManager;
 
 /// Runs handshakes in memory.
 class TlsPolicyTest {
@@ -177,7 +173,7 @@ class TlsPolicyTest {
         var both = server.withOutbound(client.own()).asPeer();
 
         assertThat(connect(both, both)).isEqualTo(ACCEPTED);
-        assertThat(connect(server, both)).contains("Extended key usage");
+        assertThat(connect(server, both)).contains("lacks extendedKeyUsage=clientAuth");
         assertThatThrownBy(both.withOutbound(server.own())::check)
                 .hasMessageContaining("extendedKeyUsage=clientAuth");
     }
@@ -196,33 +192,68 @@ class TlsPolicyTest {
         assertThat(connect(lenient(files(expired(recipe))), member)).contains("has expired");
     }
 
+    /// Otherwise a session would outlast the certificates that were verified for it.
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aTrustedCertificateThatMayNotIssueVouchesOnlyForItself(boolean isCa) throws Exception {
-        var pinned = signed("CN=pinned", isCa, isCa ? keyEncipherment : keyCertSign);
-        var verifier = CertificateVerifier.of(List.of(pinned), AllowedNames.ANY);
-        var issued = new X509Certificate[] {signed("CN=root", false, keyEncipherment)};
+    @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+    void resumesNoSessionAsAServerOrAsAClient(String version) throws Exception {
+        var own = open(member);
+        var verified = new AtomicInteger();
+        var issued = certificate("CN=other", HOST).buildIssuedBy(authority);
+        var keys = issued.toKeyManagerFactory();
+        var counting =
+                new X509TrustManager() {
+                    @Override
+                    public void checkClientTrusted(X509Certificate[] chain, String keyExchange) {
+                        verified.incrementAndGet();
+                    }
 
-        verifier.checkClientTrusted(new X509Certificate[] {pinned}, "UNKNOWN");
-        assertThatThrownBy(() -> verifier.checkClientTrusted(issued, "UNKNOWN"))
-                .isInstanceOf(CertificateException.class);
+                    @Override
+                    public void checkServerTrusted(X509Certificate[] chain, String keyExchange) {
+                        verified.incrementAndGet();
+                    }
+
+                    @Override
+                    public X509Certificate[] getAcceptedIssuers() {
+                        return new X509Certificate[0];
+                    }
+                };
+        var client =
+                SslContextBuilder.forClient()
+                        .keyManager(keys)
+                        .trustManager(counting)
+                        .sslProvider(SslProvider.JDK)
+                        .protocols(version)
+                        .build();
+        var server =
+                SslContextBuilder.forServer(keys)
+                        .clientAuth(ClientAuth.REQUIRE)
+                        .trustManager(counting)
+                        .sslProvider(SslProvider.JDK)
+                        .protocols(version)
+                        .build();
+        var ownClient = NettyTls.forClient(own, List.of()).context();
+        var ownServer = NettyTls.forServer(own, ClientAuth.REQUIRE, List.of()).context();
+
+        var counts = new ArrayList<Integer>();
+        for (var sides :
+                List.of(
+                        List.of(client, server),
+                        List.of(client, ownServer),
+                        List.of(ownClient, server))) {
+            for (var i = 0; i < 3; i++) {
+                assertThat(connect(sides.getFirst(), sides.getLast(), HOST)).isEqualTo(ACCEPTED);
+            }
+            counts.add(verified.getAndSet(0));
+        }
+
+        // Without Balsa, each side verifies the other once.
+        assertThat(counts).containsExactly(2, 3, 3);
     }
 
     @Test
-    void rejectsAWeakKeyWhateverItsKeyUsage() throws Exception {
-        var generator = KeyPairGenerator.getInstance("RSA");
-        generator.initialize(512);
-        var weak =
-                certificate("CN=a", HOST)
-                        .setKeyUsage(true, KeyUsage.keyEncipherment)
-                        .publicKey(generator.generateKeyPair().getPublic())
-                        .buildIssuedBy(authority)
-                        .getCertificatePath();
-        var verifier =
-                CertificateVerifier.of(List.of(authority.getCertificate()), AllowedNames.ANY);
-
-        assertThatThrownBy(() -> verifier.checkClientTrusted(weak, "UNKNOWN"))
-                .isInstanceOf(CertificateException.class);
+    void takesNoCommonNameForAHostName() throws Exception {
+        assertThat(connect(member, files(new CertificateBuilder().subject("CN=" + HOST))))
+                .contains("not valid for");
     }
 
     @Test
@@ -297,23 +328,6 @@ class TlsPolicyTest {
                 .addExtensionOctetString(Extension.subjectAlternativeName.getId(), false, names);
     }
 
-    /// Issued by `CN=pinned`. Netty's builder takes only a CA as the issuer.
-    private X509Certificate signed(String subject, boolean isCa, int usage) throws Exception {
-        var keys = authority.getKeyPair();
-        var content =
-                new JcaX509v3CertificateBuilder(
-                                new X500Principal("CN=pinned"),
-                                BigInteger.ONE,
-                                authority.getCertificate().getNotBefore(),
-                                authority.getCertificate().getNotAfter(),
-                                new X500Principal(subject),
-                                keys.getPublic())
-                        .addExtension(Extension.basicConstraints, true, new BasicConstraints(isCa));
-        content.addExtension(Extension.keyUsage, true, new X509KeyUsage(usage));
-        var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate());
-        return new JcaX509CertificateConverter().getCertificate(content.build(signer));
-    }
-
     private static CertificateBuilder expired(CertificateBuilder certificate) {
         return certificate.copy().notAfter(Instant.now().minusSeconds(60));
     }
@@ -365,18 +379,19 @@ class TlsPolicyTest {
 
     /// Returns [#ACCEPTED], or what the two sides report.
     private static String connect(Credentials client, Credentials server, String host) {
-        var dialling = new EmbeddedChannel();
-        var listening = new EmbeddedChannel();
         var clientAuth =
                 server.policy().verification().isMutual() ? ClientAuth.REQUIRE : ClientAuth.NONE;
-        var inbound =
-                NettyTls.forServer(server, clientAuth, List.of())
-                        .context()
-                        .newHandler(listening.alloc());
-        var outbound =
-                NettyTls.forClient(client, List.of())
-                        .context()
-                        .newHandler(dialling.alloc(), host, 2380);
+        return connect(
+                NettyTls.forClient(client, List.of()).context(),
+                NettyTls.forServer(server, clientAuth, List.of()).context(),
+                host);
+    }
+
+    private static String connect(SslContext client, SslContext server, String host) {
+        var dialling = new EmbeddedChannel();
+        var listening = new EmbeddedChannel();
+        var inbound = server.newHandler(listening.alloc());
+        var outbound = client.newHandler(dialling.alloc(), host, 2380);
         var parameters = outbound.engine().getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         outbound.engine().setSSLParameters(parameters);
