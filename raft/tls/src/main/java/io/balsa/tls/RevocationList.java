@@ -23,10 +23,13 @@ import java.util.Set;
 ///
 /// @param problem why the file cannot be used, in which case every certificate is rejected; null if
 ///   it can
-record RevocationList(Set<BigInteger> serials, @Nullable String problem) {
+public record RevocationList(Set<BigInteger> serials, @Nullable String problem) {
     static final RevocationList EMPTY = new RevocationList(Set.of(), null);
 
-    static RevocationList read(@Nullable Path file) throws TlsException {
+    /// The list in a file of DER or PEM; an empty one if there is no file.
+    ///
+    /// @throws TlsException if the file cannot be used
+    public static RevocationList read(@Nullable Path file) throws TlsException {
         if (file == null) {
             return EMPTY;
         }

@@ -37,7 +37,10 @@ record DemoSecurity(Pki pki) {
                 return;
             }
             for (var directory : pki.issued()) {
-                pki.renew(directory, Pki.DAYS);
+                var obstacle = pki.renew(directory, Pki.DAYS);
+                if (obstacle != null) {
+                    throw CommandLineFailure.failed(obstacle);
+                }
             }
         } catch (GeneralSecurityException failure) {
             throw CommandLineFailure.failed("cannot create certificates: " + failure, failure);

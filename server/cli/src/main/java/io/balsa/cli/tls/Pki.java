@@ -3,15 +3,20 @@ package io.balsa.cli.tls;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_clientAuth;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_serverAuth;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import io.balsa.cli.auth.RootUser;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.tls.CertificateAuthority.Validity;
 import io.balsa.server.process.TlsDirectory;
 import io.balsa.server.process.TlsDirectory.Port;
 import io.balsa.tls.Pem;
+import io.balsa.tls.RevocationList;
+import io.balsa.tls.TlsException;
 
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.cert.X509CertificateHolder;
+import org.jspecify.annotations.Nullable;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -21,13 +26,14 @@ import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 
 /// The CAs of a cluster and the certificates that they have issued, in one directory:
 ///
 /// ```text
-/// ca/             both CAs, with their keys
+/// ca/             both CAs, with their keys and optional revocation lists
 /// members/NAME/   all that a member needs
 /// clients/NAME/   all that a client needs
 /// ```
@@ -110,16 +116,40 @@ public record Pki(Path root, Instant now) {
     }
 
     /// Extends the certificates in a directory. Their keys stay, and need not be present.
-    public void renew(TlsDirectory directory, int days)
+    ///
+    /// @return why nothing was renewed; null if all were
+    public @Nullable String renew(TlsDirectory directory, int days)
             throws IOException, GeneralSecurityException {
+        // Each file is read once, so that what is signed is what was checked.
+        var renewed = new EnumMap<Port, X509CertificateHolder>(Port.class);
         for (var port : ports(directory)) {
             var file = directory.own(port).certificate();
             var authority = authority(port);
-            var old =
-                    new X509CertificateHolder(PemFiles.certificates(file).getFirst().getEncoded());
-            var renewed = authority.renew(old, validity(authority, days));
-            copyAuthorities(port, directory);
-            PemFiles.write(file, renewed);
+            var old = PemFiles.certificates(file).getFirst();
+            try {
+                old.verify(Pem.publicKeyOf(authority.key()));
+            } catch (GeneralSecurityException _) {
+                return "%s was not signed by the CA in %s".formatted(file, authorities().path());
+            }
+            if (revocations(port).serials().contains(old.getSerialNumber())) {
+                return file + " is revoked";
+            }
+            var content = new X509CertificateHolder(old.getEncoded());
+            renewed.put(port, authority.renew(content, validity(authority, days)));
+        }
+        for (var each : renewed.entrySet()) {
+            copyAuthorities(each.getKey(), directory);
+            PemFiles.write(directory.own(each.getKey()).certificate(), each.getValue());
+        }
+        return null;
+    }
+
+    private RevocationList revocations(Port port) {
+        var file = authorities().path().resolve(port.file("crl.pem"));
+        try {
+            return RevocationList.read(Files.notExists(file, NOFOLLOW_LINKS) ? null : file);
+        } catch (TlsException unusable) {
+            throw CommandLineFailure.failed(String.valueOf(unusable.getMessage()), unusable);
         }
     }
 

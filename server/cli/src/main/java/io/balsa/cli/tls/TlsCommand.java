@@ -134,6 +134,7 @@ public final class TlsCommand {
             name = "renew",
             description = {
                 "Renews certificates, and keeps their names and keys.",
+                "Skips those of other CAs, and those revoked by ca/crl.pem or ca/peer-crl.pem.",
                 "Running members use the new files within seconds."
             })
     int renew(
@@ -151,10 +152,20 @@ public final class TlsCommand {
                     if (includesAuthorities) {
                         pki.renewAuthorities(days.value());
                     }
+                    var renewed = new ArrayList<TlsDirectory>();
                     for (var directory : chosen) {
-                        pki.renew(directory, days.value());
+                        var obstacle = pki.renew(directory, days.value());
+                        if (obstacle == null) {
+                            renewed.add(directory);
+                        } else if (names != null) {
+                            throw CommandLineFailure.failed(obstacle);
+                        } else {
+                            spec.commandLine()
+                                    .getErr()
+                                    .printf("balsa: skipped %s: %s%n", directory.path(), obstacle);
+                        }
                     }
-                    return chosen;
+                    return renewed;
                 },
                 days.value(),
                 "Copy these directories to where they are used. Members need no restart.\n",

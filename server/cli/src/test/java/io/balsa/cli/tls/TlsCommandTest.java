@@ -11,6 +11,9 @@ import io.balsa.server.process.TlsDirectory;
 import io.balsa.server.process.TlsDirectory.Port;
 import io.balsa.tls.CertificateNames;
 
+import org.bouncycastle.cert.X509CertificateHolder;
+import org.bouncycastle.cert.X509v2CRLBuilder;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +26,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SignatureException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Date;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -132,6 +136,50 @@ class TlsCommandTest {
         assertThat(renewed.getSerialNumber()).isNotEqualTo(old.getSerialNumber());
         assertThat(CertificateNames.of(renewed)).isEqualTo(CertificateNames.of(old));
         assertThat(certificate("clients/root/cert.pem")).isEqualTo(client);
+    }
+
+    @Test
+    void renewsNothingThatItsCaDidNotSign() throws Exception {
+        tls("init", "a");
+        var pki = new Pki(root, Instant.now());
+        var own = pki.authority(Port.CLIENT);
+        var forger =
+                new CertificateAuthority(
+                        own.certificate(), CertificateAuthority.newKey().getPrivate());
+        var old = new X509CertificateHolder(certificate("clients/root/cert.pem").getEncoded());
+        var planted = forger.renew(old, CertificateAuthority.Validity.of(pki.now(), 1));
+        PemFiles.write(root.resolve("clients/planted/cert.pem"), planted);
+        Files.copy(
+                root.resolve("clients/root/cert.pem"), root.resolve("clients/root/peer-cert.pem"));
+
+        var outcome = tls("renew");
+
+        assertThat(outcome.err())
+                .contains(
+                        "planted/cert.pem was not signed by",
+                        "root/peer-cert.pem was not signed by");
+        assertThat(outcome.out()).contains("members/a").doesNotContain("clients/");
+        assertThat(certificate("clients/planted/cert.pem").getEncoded())
+                .isEqualTo(planted.getEncoded());
+        assertThat(tls("renew", "planted").exitCode()).isNotZero();
+    }
+
+    @Test
+    void renewsNothingThatIsOrMayBeRevoked() throws Exception {
+        tls("init", "a");
+        var own = new Pki(root, Instant.now()).authority(Port.CLIENT);
+        var revoked = certificate("clients/root/cert.pem");
+        var list =
+                new X509v2CRLBuilder(own.certificate().getSubject(), Date.from(Instant.EPOCH))
+                        .addCRLEntry(revoked.getSerialNumber(), Date.from(Instant.EPOCH), 0)
+                        .build(new JcaContentSignerBuilder("SHA256withECDSA").build(own.key()));
+
+        Files.write(root.resolve("ca/crl.pem"), list.getEncoded());
+        assertThat(tls("renew").err()).contains("clients/root/cert.pem is revoked");
+        Files.writeString(root.resolve("ca/crl.pem"), "");
+        assertThat(tls("renew").err()).contains("contains no certificate revocation list");
+
+        assertThat(certificate("clients/root/cert.pem")).isEqualTo(revoked);
     }
 
     @Test
