@@ -68,7 +68,7 @@ public final class Endpoints {
             etcdserverpb.Auth/RoleRevokePermission      ADMIN      LATEST  ADMINISTRATION  CHANGE
             balsa.v1.KVService/Execute                  USER       LOCAL   WRITE           CHANGE
             balsa.v1.KVService/RevisionTimes            USER       LOCAL   RANGE           READ
-            balsa.v1.KVService/Replay                   ROOT       LOCAL   WRITE           CHANGE
+            balsa.v1.KVService/Replay                   ADMIN      LOCAL   WRITE           CHANGE
             balsa.v1.LeaseService/Grant                 USER       LOCAL   WRITE           CHANGE
             balsa.v1.LeaseService/Status                USER       LOCAL   READ            READ
             balsa.v1.AdminService/Status                PUBLIC     LOCAL   MONITORING      NONE

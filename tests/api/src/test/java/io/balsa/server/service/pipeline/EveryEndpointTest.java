@@ -83,6 +83,17 @@ class EveryEndpointTest {
     private static final Set<String> BOOTSTRAPPING =
             names("balsa.v1.AdminService/Init, POST /init, POST /admin/init");
 
+    /// For `root` once there are users, but clients of etcd call them without the admin token. They
+    /// do less harm than deleting all keys.
+    private static final Set<String> MAINTENANCE =
+            names(
+                    """
+                    etcdserverpb.KV/Compact, etcdserverpb.Maintenance/Hash,
+                    etcdserverpb.Maintenance/HashKV, etcdserverpb.Maintenance/Defragment,
+                    etcdserverpb.Lease/LeaseLeases, GET /leases, GET /audit,
+                    etcdserverpb.Auth/UserGet, etcdserverpb.Auth/RoleGet
+                    """);
+
     private static final String SECRET = "secret";
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
@@ -211,6 +222,18 @@ class EveryEndpointTest {
         members.await(() -> follower.state().appliedIndex() >= leader.state().commitIndex());
 
         admitsExactlyThePermitted(members, follower, tokens);
+    }
+
+    @Test
+    void atAMemberWithOnlyAnAdminToken() {
+        members.cluster().setAdminToken("the-admin-token-of-the-test");
+        var probe = new Probe(members, members.alone());
+
+        assertThat(probe.endpoints())
+                .filteredOn(endpoint -> !new Attempt(endpoint, "ann", "own").isPermitted())
+                .filteredOn(endpoint ->
+                        members.await(probe.call(endpoint, "", SECRET)) != Outcome.DENIED)
+                .containsExactlyInAnyOrderElementsOf(MAINTENANCE);
     }
 
     @Test

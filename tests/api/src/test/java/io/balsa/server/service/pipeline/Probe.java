@@ -37,7 +37,8 @@ import java.util.stream.Stream;
 /// authorized.
 final class Probe {
     private static final Pattern DENIED =
-            Pattern.compile("user name is empty|permission denied|invalid auth token");
+            Pattern.compile(
+                    "user name is empty|permission denied|invalid auth token|admin credentials");
     private static final Pattern NO_QUORUM =
             Pattern.compile(
                     "(?i)no leader|in time|timed out|not part of a cluster"
