@@ -7,6 +7,7 @@ import io.balsa.server.config.ListenUrl;
 import io.balsa.server.config.Listener;
 import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.tls.Pem;
 import io.balsa.tls.TlsFiles;
 import io.balsa.tls.TlsPolicy.AllowedNames;
 
@@ -14,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,11 +47,18 @@ public final class StartupWarnings {
                     + " peer_tls.cert_file, peer_tls.key_file and"
                     + " peer_tls.trusted_ca_file";
 
+    private static final String SHARED_CA =
+            "SHARED CA: the peer port trusts %s, a CA of clients, so a client with a certificate"
+                    + " can impersonate a member and modify all data. Use a separate CA for peers,"
+                    + " or set peer_tls.allowed_common_names (--peer-cert-allowed-cn) or"
+                    + " peer_tls.allowed_hosts (--peer-cert-allowed-hostname)";
+
     private StartupWarnings() {}
 
     public static void logAll(ServerConfig config, RaftNode<?> node) {
         plaintext(config).forEach(LOG::warn);
         unauthenticatedPeers(config).forEach(LOG::warn);
+        clientsAsPeers(config).ifPresent(LOG::warn);
         outboundRestrictions(config.security().peers()).ifPresent(LOG::warn);
         warnOfSmallHeap(config.limits().store().quota().indexBytes());
         var idle = config.storage().unusedKeys();
@@ -137,6 +149,43 @@ public final class StartupWarnings {
                 .filter(url -> url.isTls() && isReachable(url))
                 .map(url -> unverifiedPeers(url.location()))
                 .toList();
+    }
+
+    /// A warning if the peer port admits the certificates that were issued to clients.
+    static Optional<String> clientsAsPeers(ServerConfig config) {
+        var security = config.security();
+        var clients = security.clients();
+        var peers = security.peers();
+        if (clients == null
+                || peers == null
+                || security.secret() != null
+                || !security.hasMutualPeerTls()
+                || !peers.policy().names().equals(AllowedNames.ANY)) {
+            return Optional.empty();
+        }
+        var ofPeers = authorities(peers);
+        return authorities(clients.files()).stream()
+                .filter(ca -> ofPeers.stream().anyMatch(each -> vouchesFor(each, ca)))
+                .findFirst()
+                .map(ca -> SHARED_CA.formatted(ca.getSubjectX500Principal()));
+    }
+
+    private static boolean vouchesFor(X509Certificate trusted, X509Certificate authority) {
+        try {
+            authority.verify(trusted.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException _) {
+            return trusted.getPublicKey().equals(authority.getPublicKey());
+        }
+    }
+
+    private static List<X509Certificate> authorities(TlsFiles files) {
+        var file = files.authorities();
+        try {
+            return file == null ? List.of() : Pem.certificates(Files.readAllBytes(file));
+        } catch (IOException | GeneralSecurityException _) {
+            return List.of(); // It has changed since it was loaded, which the next reload reports.
+        }
     }
 
     /// A warning if peer certificates are restricted, but inbound connections present none.

@@ -40,6 +40,29 @@ class PlaintextWarningsTest {
     }
 
     @Test
+    void warnsIfClientsWouldPassAsPeers() throws Exception {
+        var files = new TestCertificates(directory);
+        var settings = new HashMap<>(files.settings("tls", "clients"));
+        settings.putAll(files.settings("peer_tls", "peers"));
+        var others = new TestCertificates(Files.createDirectory(directory.resolve("others")));
+        var secret = files.token("0123456789abcdef").toString();
+
+        assertThat(StartupWarnings.clientsAsPeers(ConfigReader.withoutFile(settings)))
+                .get()
+                .asString()
+                .contains("can impersonate a member", "peer_tls.allowed_common_names");
+        for (var remedy :
+                List.of(
+                        others.settings("peer_tls", "peers"),
+                        Map.of("peer_tls.allowed_common_names", "peers"),
+                        Map.of("cluster.secret_file", secret))) {
+            var changed = new HashMap<>(settings);
+            changed.putAll(remedy);
+            assertThat(StartupWarnings.clientsAsPeers(ConfigReader.withoutFile(changed))).isEmpty();
+        }
+    }
+
+    @Test
     void doesNotWarnAboutLoopback() throws Exception {
         assertThat(warnings(Map.of())).isEmpty();
         assertThat(
