@@ -35,7 +35,11 @@ final class SecurityConfigReader {
                 clients,
                 peers,
                 secret(),
-                new Admin(token(), admitsCertificates, rootPassword()),
+                new Admin(
+                        token(),
+                        admitsCertificates,
+                        settings.flag("admin.self_join", true),
+                        rootPassword()),
                 new TokenConfigReader(settings).tokens());
     }
 

@@ -394,10 +394,12 @@ public record ServerConfig(
     ///
     /// @param token the file with the admin token
     /// @param admitsCertificates whether a client certificate is sufficient
+    /// @param allowsSelfJoin whether a new member may add itself through the peer port
     /// @param rootPassword enables authentication, with this password for `root`
     public record Admin(
             @Nullable TokenFile token,
             boolean admitsCertificates,
+            boolean allowsSelfJoin,
             RootPassword.@Nullable Secret rootPassword) {}
 
     /// The Raft log implementation.

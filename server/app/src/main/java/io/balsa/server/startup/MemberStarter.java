@@ -109,6 +109,7 @@ public record MemberStarter(ServerConfig config) {
                         tls == null || tls.commonNameIsUser(),
                         tls != null && tls.demandsCertificate(),
                         config.authenticatesPeers(),
+                        config.security().admin().allowsSelfJoin(),
                         config.cluster().isJoining(),
                         TransportTiming.DEFAULT.backoffMaxNanos()),
                 config.autopilot(),

@@ -167,6 +167,7 @@ final class EtcdSettings {
         settings.put("node.name", name.isEmpty() ? "default" : name);
         settings.put("node.advertise_urls", own);
         settings.put("autopilot.enabled", "false");
+        settings.put("admin.self_join", "false");
         var list = flags.take("initial-cluster", "");
         var isDefault = list.isEmpty() || list.equals("default=" + PEER_URL);
         if (!isDefault) {

@@ -74,6 +74,12 @@ class EtcdSecurityTest {
     }
 
     @Test
+    void letsNoMemberAddItself() {
+        assertThat(EtcdSettings.of(EtcdFlags.of(List.of(), Map.of())).values())
+                .containsEntry("admin.self_join", "false");
+    }
+
+    @Test
     void honoursSupportedFlagsAndAcceptsThoseAlreadyMet() {
         var met =
                 " --tls-min-version=TLS1.2 --cipher-suites= --auth-token=simple --bcrypt-cost=10"

@@ -53,18 +53,20 @@ public final class JoinRequests {
 
     /// Who may add itself to the cluster.
     ///
+    /// @param allowsSelfJoin false if only an administrator may add members
     /// @param authenticatesPeers whether the peer port admits only callers with a trusted
     ///   certificate or the shared secret, which is sufficient
     /// @param requiresCertificates whether clients need a certificate to change the membership
     /// @param adminToken whether a token is the admin token; null if there is none
     public record Policy(
+            boolean allowsSelfJoin,
             boolean authenticatesPeers,
             boolean requiresCertificates,
             @Nullable Predicate<String> adminToken) {
         /// An open peer port must not allow what the client port forbids.
         private boolean permits(JoinRequest request, boolean isAuthEnabled) {
-            if (authenticatesPeers) {
-                return true;
+            if (!allowsSelfJoin || authenticatesPeers) {
+                return allowsSelfJoin;
             }
             return !isAuthEnabled
                     && !requiresCertificates
@@ -145,7 +147,7 @@ public final class JoinRequests {
     }
 
     private CompletableFuture<?> permitGrowth() {
-        return store.state().membership().voters().size() > 1
+        return !policy.allowsSelfJoin || store.state().membership().voters().size() > 1
                 ? completedFuture(true)
                 : growth.get();
     }
@@ -213,13 +215,18 @@ public final class JoinRequests {
         return RequestFailure.rejected(FailureCategory.CHANGE_REJECTED, why);
     }
 
-    private static RequestFailure denied() {
+    private RequestFailure denied() {
+        var alternative =
+                policy.allowsSelfJoin
+                        ? "; or give all members peer certificates (peer_tls) or"
+                                + " cluster.secret_file. If only admin.token_file protects the"
+                                + " cluster, the same token is sufficient"
+                        : ". The cluster runs with 'balsa etcd' or admin.self_join = false";
         return RequestFailure.rejected(
                 FailureCategory.PERMISSION_DENIED,
                 "this member may not add itself to the cluster. Let an administrator add its peer"
-                        + " URL with 'etcdctl member add', and start it again; or give all members"
-                        + " peer certificates (peer_tls) or cluster.secret_file. If only"
-                        + " admin.token_file protects the cluster, the same token is sufficient");
+                        + " URL with 'etcdctl member add', and start it again"
+                        + alternative);
     }
 
     /// The cluster and these members, with their names.

@@ -425,6 +425,7 @@ public final class Member implements AutoCloseable {
         var access = settings.access();
         var policy =
                 new JoinRequests.Policy(
+                        access.allowsSelfJoin(),
                         access.authenticatesPeers(),
                         access.requiresClientCertificates() || access.adminCertificates(),
                         environment.adminToken());

@@ -36,6 +36,7 @@ public record MemberSettings(
     /// @param commonNameIsUser whether the common name of a client certificate is a user name
     /// @param requiresClientCertificates whether the client port rejects clients without one
     /// @param authenticatesPeers whether the peer port requires a trusted certificate or the secret
+    /// @param allowsSelfJoin whether a new member may add itself through the peer port
     /// @param isJoining whether this member must join a cluster, and never bootstrap one
     /// @param peerContactNanos the longest time that running peers need to connect to this member
     public record Access(
@@ -45,6 +46,7 @@ public record MemberSettings(
             boolean commonNameIsUser,
             boolean requiresClientCertificates,
             boolean authenticatesPeers,
+            boolean allowsSelfJoin,
             boolean isJoining,
             long peerContactNanos) {}
 }

@@ -315,6 +315,25 @@ class ClusterJoinTest {
     }
 
     @Test
+    void onlyAnAddedMemberJoinsIfNoneMayAddItself() throws IOException {
+        var secret = Files.writeString(directory.resolve("secret"), "0123456789abcdef").toString();
+        var server =
+                members.alone(Map.of("cluster.secret_file", secret, "admin.self_join", "false"));
+        var way =
+                Map.of(
+                        "cluster.secret_file",
+                        secret,
+                        "cluster.join_addrs",
+                        SimulatedCluster.peerAddress(1));
+
+        assertFails(start("d", OWN, way), "admin.self_join");
+        assertThat(server.state().membership().members()).hasSize(1);
+        memberAdd(server);
+
+        assertThat(joined(start("d", OWN, way))).isEqualTo(identity(server, 2));
+    }
+
+    @Test
     void auditsAdditionsAndALimitedNumberOfRejections() {
         var lines = new ArrayList<String>();
         members.cluster().setAdminToken(TOKEN);
