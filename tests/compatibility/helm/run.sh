@@ -126,7 +126,6 @@ install() {
   cat >values.yaml <<END
 image: {repository: localhost/balsa, pullPolicy: Never}
 resources: {requests: {cpu: 100m, memory: 256Mi}, limits: {memory: 256Mi}}
-tls: {client: {enabled: true}}
 backup: {enabled: true}
 settings: {autopilot.remove_dead_after_secs: 45}
 END
@@ -134,6 +133,7 @@ END
   must helm lint --strict "$chart"
   check 'the schema rejects an unknown value' rejects replicas release --set replicas=3
   check 'the schema rejects an even size' rejects replicaCount release --set replicaCount=4
+  check 'passwords without TLS are rejected' rejects plaintext release --set tls.client.enabled=false
   must release
   secret balsa-auth root-password >password
   secret balsa-client-tls ca.crt >ca.pem

@@ -18,6 +18,9 @@
 {{- if and .Values.tls.client.requireCertificate (not .Values.tls.client.enabled) -}}
   {{- fail "tls.client.requireCertificate needs tls.client.enabled=true." -}}
 {{- end -}}
+{{- if and .Values.auth.enabled (not .Values.tls.client.enabled) (not .Values.auth.allowPlaintext) -}}
+  {{- fail "auth.enabled without tls.client.enabled sends passwords in plaintext. Enable TLS, or set auth.allowPlaintext=true if the network encrypts the traffic." -}}
+{{- end -}}
 {{- if and .Values.restore.file .Values.restore.url -}}
   {{- fail "restore: set either restore.url or restore.file." -}}
 {{- end -}}
