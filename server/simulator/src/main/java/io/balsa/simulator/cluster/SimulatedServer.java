@@ -115,6 +115,8 @@ public final class SimulatedServer implements FaultTarget {
     /// What its data directory says; null while that is empty.
     private @Nullable Identity identity;
 
+    private Consumer<Identity> identityListener = _ -> {};
+
     /// Null while it has no process.
     private @Nullable Life life;
 
@@ -255,6 +257,9 @@ public final class SimulatedServer implements FaultTarget {
             if (identity != null && !identity.equals(owner)) {
                 throw new ForeignDirectory();
             }
+            if (identity == null) {
+                identityListener.accept(owner);
+            }
             identity = owner;
             replica = newStore();
             return storage();
@@ -374,6 +379,11 @@ public final class SimulatedServer implements FaultTarget {
             backup.writeTo(stores.log(), stores.snapshots(), recoveryDisk(), member, store);
         }
         narrate("is restored from a backup");
+    }
+
+    /// Calls `listener` whenever an empty data directory gets its owner, before the member starts.
+    public void listenToIdentity(Consumer<Identity> listener) {
+        identityListener = listener;
     }
 
     /// Starts it once with `cluster.force_new`.

@@ -25,6 +25,7 @@ public final class JoinersGetTheirOwnId implements Property {
 
     public void onJoined(SimulatedServer machine, Identity learned) {
         joins.add(new Join(machine, learned));
+        check(); // Two processes with one id would break the simulated network first.
     }
 
     @Override

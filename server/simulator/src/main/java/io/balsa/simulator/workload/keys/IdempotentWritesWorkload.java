@@ -130,7 +130,7 @@ public final class IdempotentWritesWorkload implements Workload {
             return response;
         }
 
-        /// Every other put requests the previous key-value, which its session then has to keep.
+        /// Every other put requests the previous key-value, which a retry then has to rebuild.
         private CompletableFuture<? extends KvResponse> put(
                 AsyncKeys keys, String key, String value) {
             return writes % 2 == 0 ? keys.getAndPut(key, value) : keys.put(key, value);

@@ -185,11 +185,12 @@ public final class MembershipWorkload implements Workload {
         var usual = context.settings().of(machine.id().value(), 0);
         usual.put("node.name", machine.config().name()); // An upgrade may have renamed it.
         if (identity != null) {
-            joins.onJoined(machine, identity);
+            machine.listenToIdentity(_ -> {});
             context.world().count("membership: a process has joined");
             machine.configure(usual);
             onJoined.run();
         } else if (cluster.members().contains(machine)) {
+            machine.listenToIdentity(learned -> joins.onJoined(machine, learned));
             if (context.oneIn(10)) {
                 machine.crash();
             }
