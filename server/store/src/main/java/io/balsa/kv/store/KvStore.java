@@ -282,7 +282,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
             case GrantLease(var id, _) when lease(id) != null -> Problem.LEASE_EXISTS;
             case RevokeLease(var id) when lease(id) == null -> Problem.LEASE_NOT_FOUND;
 
-            case ChangeAuth(var change) -> new AuthEdit(auth).apply(change);
+            case ChangeAuth(var change) -> problem(change, new AuthEdit(auth));
             case OnBehalfOf _ -> Problem.MALFORMED_COMMAND;
             case Command.DeclareLost(var ranges) ->
                     ranges.stream().anyMatch(range -> range.lastRevision() > revision())
@@ -451,7 +451,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
 
     private KvResult changeAuth(AuthChange change) {
         var edit = new AuthEdit(auth);
-        var problem = edit.apply(change);
+        var problem = problem(change, edit);
         if (problem != null) {
             return new Rejected(revision(), problem);
         }
@@ -462,6 +462,17 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         return new AuthResult(revision());
     }
 
+    /// Applies a change to `edit`. As in etcd, a lack of disk space stops none, but users and roles
+    /// may not outgrow the heap.
+    private @Nullable Problem problem(AuthChange change, AuthEdit edit) {
+        var problem = edit.apply(change);
+        var limit = space.quota().indexBytes();
+        var isFull = limit > 0 && space.indexBytes() >= limit;
+        return problem == null && isFull && edit.result().heapBytes() > auth.heapBytes()
+                ? Problem.INDEX_FULL
+                : problem;
+    }
+
     private KvResult extendTokens(ExtendTokens command) {
         setAuth(auth.extendTokens(command.tokens(), command.nowMillis()));
         return new AuthResult(revision());
@@ -469,6 +480,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
 
     private void setAuth(AuthState state) {
         auth = state;
+        space.setAuthBytes(state.heapBytes());
         authDigest =
                 state.revision() == AuthState.EMPTY.revision()
                         ? 0

@@ -27,6 +27,7 @@ public final class StoreSpace {
     private volatile SortedMap<MemberId, Quota> quotas = Collections.emptySortedMap();
     private volatile Quota effective = Quota.NONE;
     private long quotasDigest;
+    private long authBytes;
     private boolean rejectsPuts;
     private volatile @Nullable Problem noSpace;
     private volatile @Nullable MemberId fullMember;
@@ -52,9 +53,16 @@ public final class StoreSpace {
         return store.historyBytes();
     }
 
-    /// The approximate heap size of the index.
+    /// An upper bound of the heap that the index, the leases, and the users and roles take.
     public long indexBytes() {
-        return store.latest().size() * KEY_VALUE_BYTES + store.keyAndHistoryHeapBytes();
+        return store.latest().size() * KEY_VALUE_BYTES
+                + store.keyAndHistoryHeapBytes()
+                + store.leases().heapBytes()
+                + authBytes;
+    }
+
+    void setAuthBytes(long bytes) {
+        authBytes = bytes;
     }
 
     public KeyStats keyStats() {

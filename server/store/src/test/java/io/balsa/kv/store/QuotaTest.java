@@ -2,6 +2,7 @@ package io.balsa.kv.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.kv.store.auth.AuthChange;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.Command.GrantLease;
@@ -9,6 +10,7 @@ import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.command.Command.SetQuota;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.CompactResult;
 import io.balsa.kv.store.model.KvResult.LeaseResult;
 import io.balsa.kv.store.model.KvResult.PutResult;
@@ -186,6 +188,62 @@ class QuotaTest {
         assertThat(restored.space().isFull()).isTrue();
         assertThat(restored.space().quota().bytes()).isEqualTo(QUOTA);
         assertThat(restored.stateDigest()).isEqualTo(store.store.stateDigest());
+    }
+
+    @Test
+    void leasesCountUntilTheyAreRevoked() throws Exception {
+        var before = limitTheHeapToMore(10_000);
+        var id = 2L;
+        while (!(store.apply(CommandFormat.encode(new GrantLease(id, 1_000)))
+                instanceof Rejected)) {
+            store.apply(new Put(Bytes.of("leased" + id), Bytes.EMPTY, id++, false));
+        }
+
+        assertThat(id).isBetween(10L, 30L);
+        assertThat(Snapshots.install(store.store, new KvStore()).space().indexBytes())
+                .isEqualTo(store.store.space().indexBytes());
+        while (--id > 1) {
+            store.apply(CommandFormat.encode(new Command.RevokeLease(id)));
+        }
+        store.compact(store.store.revision());
+        assertThat(store.store.space().indexBytes()).isEqualTo(before);
+    }
+
+    @Test
+    void aKeyThatTakesAWholeRegionOfTheHeapCountsAsMuchUntilItIsCompacted() {
+        var before = limitTheHeapToMore(10 << 20);
+        var key = "k".repeat(524_300);
+
+        store.put(key, "");
+        assertThat(store.store.space().indexBytes() - before).isGreaterThan(1 << 20);
+        store.delete(key);
+        assertThat(store.store.space().indexBytes() - before).isGreaterThan(1 << 20);
+        store.compact(store.store.revision());
+        assertThat(store.store.space().indexBytes()).isEqualTo(before);
+    }
+
+    @Test
+    void usersAndRolesMayOnlyShrinkOnceTheHeapIsFull() {
+        var name = "r".repeat(10_000);
+        limitTheHeapToMore(10_000);
+        change(new AuthChange.AddRole(name));
+
+        assertThat(change(new AuthChange.AddUser("ann", "")))
+                .isEqualTo(rejected(Problem.INDEX_FULL));
+        change(new AuthChange.DeleteRole(name));
+        assertThat(change(new AuthChange.AddUser("ann", "")))
+                .isInstanceOf(KvResult.AuthResult.class);
+    }
+
+    private KvResult change(AuthChange change) {
+        return store.apply(CommandFormat.encode(new Command.ChangeAuth(change)));
+    }
+
+    /// Returns what is used.
+    private long limitTheHeapToMore(long bytes) {
+        var used = store.store.space().indexBytes();
+        store.apply(CommandFormat.encode(new SetQuota(FIRST, new Quota(0, used + bytes))));
+        return used;
     }
 
     /// A retry of a put that was applied gets the original response.

@@ -75,7 +75,28 @@ public final class AuthState {
         return new AuthState(isEnabled, revision, Bytes.EMPTY, usersByName, rolesByName);
     }
 
-    /// Whether authentication is enabled.
+    /// Whether authentication is enabled. An upper bound of the memory of the users and roles. Part
+    /// of the format.
+    public long heapBytes() {
+        var bytes = 0L;
+        for (var user : users().values()) {
+            bytes += heapBytes(user.name().length() + user.passwordHash().length());
+            bytes += user.roles().stream().mapToLong(role -> heapBytes(role.length())).sum();
+        }
+        for (var role : roles().values()) {
+            bytes += heapBytes(role.name().length());
+            for (var permission : role.permissions()) {
+                bytes += heapBytes(permission.keys().key().size() + permission.keys().end().size());
+            }
+        }
+        return bytes;
+    }
+
+    /// A character may take two bytes, and a large array as much again.
+    private static long heapBytes(int length) {
+        return 200 + 4L * length;
+    }
+
     public boolean isEnabled() {
         return isEnabled;
     }

@@ -17,9 +17,16 @@ import java.util.TreeSet;
 ///
 /// It has no clock: the leader detects expiry and proposes it through the log. Not thread-safe.
 public final class LeaseTable {
+    /// Upper bounds of the memory of a lease, also in the [LeaseClock] and while a snapshot is
+    /// restored, and of attaching a key to it. Part of the format.
+    private static final long LEASE_BYTES = 400;
+
+    private static final long ATTACHED_KEY_BYTES = 64;
+
     private final SortedMap<Long, Entry> entries = new TreeMap<>();
     private LeaseListener listener = LeaseListener.NONE;
     private long digest;
+    private long attachedKeys;
 
     private static final class Entry {
         Lease lease;
@@ -96,15 +103,15 @@ public final class LeaseTable {
     /// Moves a key from one lease to another. 0 means no lease.
     public void move(Bytes key, long from, long to) {
         var left = entries.get(from);
-        if (left != null && !left.keys.isEmpty()) {
-            left.keys.remove(key);
+        if (left != null && !left.keys.isEmpty() && left.keys.remove(key)) {
+            attachedKeys--;
         }
         var joined = entries.get(to);
         if (joined != null) {
             if (joined.keys.isEmpty()) {
                 joined.keys = new TreeSet<>();
             }
-            joined.keys.add(key);
+            attachedKeys += joined.keys.add(key) ? 1 : 0;
         }
     }
 
@@ -112,6 +119,7 @@ public final class LeaseTable {
     public void clear() {
         entries.clear();
         digest = 0;
+        attachedKeys = 0;
     }
 
     /// Replaces all leases. They have no keys yet.
@@ -122,6 +130,11 @@ public final class LeaseTable {
             digest += hash(lease);
         }
         listener.onRestored(leases);
+    }
+
+    /// What counts toward the quota of the heap.
+    public long heapBytes() {
+        return entries.size() * LEASE_BYTES + attachedKeys * ATTACHED_KEY_BYTES;
     }
 
     /// A digest of all leases, without their keys. O(1).

@@ -1,5 +1,6 @@
 package io.balsa.kv.store.mvcc;
 
+import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
 
 import java.util.ArrayDeque;
@@ -20,6 +21,9 @@ public final class HistorySize {
     /// The array of a key that only the history still holds.
     private static final long DELETED_KEY_BYTES = 24;
 
+    /// Up to this size, the unused end of a region of the heap is negligible.
+    private static final int SMALL_KEY_BYTES_MAX = 32 << 10;
+
     private static final int BUCKETS = 1_024;
 
     private final Deque<Bucket> closed = new ArrayDeque<>();
@@ -35,13 +39,20 @@ public final class HistorySize {
     /// The size of the versions that ended after the previous bucket, up to `lastEnd`.
     public record Bucket(long lastEnd, long bytes, long indexBytes) {}
 
+    /// An upper bound of what the bytes of a key take on any heap. A large array may leave as much
+    /// again unused: one of just over 512 KiB takes a whole region of G1.
+    static long heapBytes(Bytes key) {
+        return key.size() <= SMALL_KEY_BYTES_MAX ? key.size() : 2L * key.size();
+    }
+
     /// Counts a version that the latest revision, `end`, has superseded.
     void add(KeyValue keyValue, long end, boolean isDeleted) {
         if (end != lastEnd && openBytes > bytes / BUCKETS) {
             closed.add(openBucket());
             setOpen(new Bucket(0, 0, 0));
         }
-        var inIndex = VERSION_BYTES + (isDeleted ? DELETED_KEY_BYTES + keyValue.key().size() : 0);
+        var inIndex =
+                VERSION_BYTES + (isDeleted ? DELETED_KEY_BYTES + heapBytes(keyValue.key()) : 0);
         lastEnd = end;
         openBytes += VERSION_BYTES + keyValue.bytes();
         openIndexBytes += inIndex;

@@ -58,7 +58,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     private long revision = FIRST_REVISION;
     private long compactedRevision = NEVER_COMPACTED;
 
-    /// The bytes of the latest keys, without values.
+    /// The memory of the bytes of the latest keys.
     private long keyBytes;
 
     /// The last key that a restore found in the index.
@@ -126,7 +126,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     private void put(KeyValue written, @Nullable KeyValue old) {
         var entry = written.toBeStoredIn(cache);
         latest.put(entry);
-        keyBytes += old == null ? entry.key().size() : 0;
+        keyBytes += old == null ? HistorySize.heapBytes(entry.key()) : 0;
         add(entry, old);
     }
 
@@ -149,7 +149,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     }
 
     private void addDeletion(KeyValue old, long at) {
-        keyBytes -= old.key().size();
+        keyBytes -= HistorySize.heapBytes(old.key());
         add(KeyValue.deleted(old.key(), at), old);
     }
 
@@ -364,7 +364,7 @@ public final class MvccStore implements LeaseCommands.Keys {
         latest.scan(
                 KeyRange.ALL,
                 keyValue -> {
-                    keyBytes += keyValue.key().size();
+                    keyBytes += HistorySize.heapBytes(keyValue.key());
                     if (keyValue.lease() != 0) {
                         leases.move(keyValue.key(), 0, keyValue.lease());
                     }
