@@ -136,6 +136,17 @@ class HandshakeRejectionIT {
     }
 
     @Test
+    void closesAConnectionThatSendsALargeFrameBeforeTheHandshake() {
+        try (var caller = new RawGrpcCall(transport.port())) {
+            caller.send(new byte[GrpcNetwork.LIMITS.frameBytesMax()]);
+
+            assertThat(caller.awaitEnd().isOk()).isFalse();
+            assertThat(transport.statistics().connections().connectionsRejected()).isOne();
+            assertThat(transport.statistics().received().framesRejected()).isZero();
+        }
+    }
+
+    @Test
     void rejectsAFrameLargerThanItsLimit() {
         try (var caller = new RawGrpcCall(transport.port())) {
             caller.send(helloOfTwo().build());

@@ -36,10 +36,17 @@ import org.jspecify.annotations.Nullable;
 /// A valid request gets `204`, or `200` with a frame that identifies this member or echoes a ping.
 /// An invalid one gets an error message with the remedy, and the connection is closed.
 final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> implements FrameStream {
+    /// Enough for a handshake.
+    private static final int START_BYTES = 4 << 10;
+
     private final Channel channel;
     private final InboundStream inbound;
     private final int bytesMax;
     private @Nullable InboundFrame body;
+
+    /// The first bytes of a large body, until its sender is admitted.
+    private @Nullable InboundFrame start;
+
     private @Nullable TrafficKind traffic;
     private @Nullable HttpResponseStatus errorStatus;
     private boolean hasResponded;
@@ -67,10 +74,24 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
         if (part instanceof HttpRequest request) {
             onRequest(request);
         }
+        if (part instanceof HttpContent content && start != null) {
+            onStart(start, content.content());
+        }
         if (part instanceof HttpContent content && body != null && !isClosed) {
             body.add(content.content());
             if (part instanceof LastHttpContent) {
                 onBody(body.bytes());
+            }
+        }
+    }
+
+    private void onStart(InboundFrame first, ByteBuf content) {
+        first.add(content);
+        if (first.isComplete()) {
+            start = null;
+            inbound.admitSender(first.bytes());
+            if (body != null) {
+                body.add(Unpooled.wrappedBuffer(first.bytes()));
             }
         }
     }
@@ -113,6 +134,10 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
             inbound.rejectOversize(length);
         } else {
             body = new InboundFrame((int) length);
+            start =
+                    length > InboundStream.UNIDENTIFIED_BYTES_MAX
+                            ? new InboundFrame(START_BYTES)
+                            : null;
             if (HttpUtil.is100ContinueExpected(request)) {
                 channel.writeAndFlush(
                                 new DefaultFullHttpResponse(HTTP_1_1, HttpResponseStatus.CONTINUE))

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.ByteString;
+
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.GroupId;
 import io.balsa.raft.testkit.contract.ExampleMessages;
@@ -160,6 +162,20 @@ class HttpRequestsIT {
     @ValueSource(strings = {"/", "/raft", "/raft/vote/", "/kv/a", "/raft/vote?a=b"})
     void listsThePeerPaths(String path) throws Exception {
         expectRejection(post(path, frame(hello())), 404, "this is the peer port");
+    }
+
+    @Test
+    void rejectsALargeFrameOfAStrangerByItsFirstBytes() throws Exception {
+        var frame =
+                Frame.newBuilder()
+                        .setHello(hello().setCluster(HttpNetwork.CLUSTER + 1))
+                        .setPayloads(ByteString.copyFrom(new byte[400_000]));
+        try (var caller = new RawHttpConnection(transport.port())) {
+            caller.send(frame.build(), 5_000);
+
+            until("response", () -> caller.heard().contains("HTTP/1.1 4"));
+            assertThat(caller.heard()).contains("403");
+        }
     }
 
     @Test

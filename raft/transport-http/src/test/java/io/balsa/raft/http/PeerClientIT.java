@@ -59,16 +59,16 @@ class PeerClientIT {
     @ParameterizedTest
     @EnumSource
     void deliversAResponseThatHoldsALargeEntry(TransportKind kind) throws IOException {
-        assertThat(call(kind, OPEN, OPEN, "x".repeat(2 << 20)).length()).isEqualTo(4 << 20);
+        assertThat(call(kind, OPEN, OPEN, 2 << 20).length()).isEqualTo(4 << 20);
     }
 
     private String call(TransportKind kind, TransportOptions ofCaller, TransportOptions ofMember)
             throws IOException {
-        return call(kind, ofCaller, ofMember, "ab");
+        return call(kind, ofCaller, ofMember, 2);
     }
 
     private String call(
-            TransportKind kind, TransportOptions ofCaller, TransportOptions ofMember, String text)
+            TransportKind kind, TransportOptions ofCaller, TransportOptions ofMember, int repeats)
             throws IOException {
         var plaintext = new PeerListener(PeerAddress.parse("127.0.0.1:0"), false, false);
         try (var member = kind.open(new Identity(1, MemberId.of(1)), Map.of(), ofMember);
@@ -76,10 +76,13 @@ class PeerClientIT {
             member.serve((request, _) -> {
                 executions.incrementAndGet();
                 return new CompletableFuture<ByteString>()
-                        .completeOnTimeout(request.concat(request), 120, MILLISECONDS);
+                        .completeOnTimeout(
+                                ByteString.copyFromUtf8(request.toStringUtf8().repeat(repeats)),
+                                120,
+                                MILLISECONDS);
             });
             var address = new PeerAddress("127.0.0.1", member.port());
-            return client.call(address, ByteString.copyFromUtf8(text)).join().toStringUtf8();
+            return client.call(address, ByteString.copyFromUtf8("ab")).join().toStringUtf8();
         }
     }
 }

@@ -47,6 +47,11 @@ final class RawHttpConnection implements AutoCloseable {
     }
 
     void send(Frame frame) throws IOException {
+        send(frame, Integer.MAX_VALUE);
+    }
+
+    /// Announces the whole frame, and sends at most `bytesMax` of it.
+    void send(Frame frame, int bytesMax) throws IOException {
         var body = bytes(frame);
         var head =
                 """
@@ -59,7 +64,7 @@ final class RawHttpConnection implements AutoCloseable {
                         .formatted(RequestPaths.CONTENT_TYPE, body.length);
         var request = new ByteArrayOutputStream();
         request.writeBytes(head.getBytes(ISO_8859_1));
-        request.writeBytes(body);
+        request.write(body, 0, Math.min(body.length, bytesMax));
         socket.getOutputStream().write(request.toByteArray());
     }
 

@@ -1,7 +1,9 @@
 package io.balsa.raft.transport.message;
 
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
+import com.google.protobuf.WireFormat;
 
 import io.balsa.raft.transport.protocol.FrameChecksum;
 import io.balsa.raft.transport.protocol.MalformedFrame;
@@ -9,6 +11,7 @@ import io.balsa.raft.transport.protocol.OutboundFrame;
 import io.balsa.raft.transport.v1.Wire.Frame;
 import io.balsa.raft.transport.v1.Wire.Hello;
 
+import java.io.IOException;
 import java.util.List;
 
 /// Creates frames without messages, and parses received frames.
@@ -25,6 +28,19 @@ public final class Frames {
 
     public static OutboundFrame bare(Frame.Builder frame) {
         return new OutboundFrame(frame.build(), List.of());
+    }
+
+    /// Parses the handshake with which a frame begins. The checksum is not known yet.
+    public static Hello parseHello(byte[] start) throws MalformedFrame {
+        try {
+            var input = CodedInputStream.newInstance(start);
+            MalformedFrame.require(
+                    WireFormat.getTagFieldNumber(input.readTag()) == Frame.HELLO_FIELD_NUMBER,
+                    "a large frame begins with its handshake");
+            return Hello.parseFrom(input.readBytes());
+        } catch (IOException e) {
+            throw new MalformedFrame("cannot parse the handshake", e);
+        }
     }
 
     /// Parses a frame. Its payloads alias `bytes`, which must not be modified afterwards.

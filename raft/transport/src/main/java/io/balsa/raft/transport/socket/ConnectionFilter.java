@@ -2,6 +2,7 @@ package io.balsa.raft.transport.socket;
 
 import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.raft.transport.protocol.GracefulClose;
+import io.balsa.raft.transport.protocol.InboundStream;
 import io.balsa.raft.transport.protocol.PeerTls;
 import io.balsa.raft.transport.protocol.ProtocolDetector;
 import io.balsa.raft.transport.protocol.ProtocolDetector.Verdict;
@@ -34,6 +35,9 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
     private final SourceAddressCheck addresses;
     private final Rejections rejections;
 
+    /// Otherwise each frame has one, and its protocol checks it.
+    private final boolean beginsWithHandshake;
+
     /// Where rejections are counted and logged.
     record Rejections(Counters counters, RateLimitedLog log) {}
 
@@ -42,7 +46,9 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
             ConnectionLimiter connections,
             SocketSettings sockets,
             SourceAddressCheck addresses,
-            Rejections rejections) {
+            Rejections rejections,
+            boolean beginsWithHandshake) {
+        this.beginsWithHandshake = beginsWithHandshake;
         this.detector = detector;
         this.connections = connections;
         this.timeoutNanos = sockets.handshakeNanos();
@@ -72,6 +78,9 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
             }
         }
         connection.pipeline().addLast(new PrefaceCheck());
+        if (beginsWithHandshake) {
+            connection.pipeline().addLast(new InputLimit());
+        }
         context.fireChannelRead(connection);
     }
 
@@ -101,6 +110,22 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
                         + connection.remoteAddress()
                         + ": "
                         + why);
+    }
+
+    /// Bounds what a protocol buffers before the handshake. gRPC shows a frame only once it is
+    /// complete.
+    private final class InputLimit extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            var address = context.channel().remoteAddress();
+            var bytes = message instanceof ByteBuf buffer ? buffer.readableBytes() : 0;
+            context.fireChannelRead(message);
+            if (connections.addPending(address, bytes)
+                    > 2L * InboundStream.UNIDENTIFIED_BYTES_MAX) {
+                reject(context.channel(), "input", "it sent too much before the handshake");
+                var _ = context.close();
+            }
+        }
     }
 
     /// Waits for the connection preface, and removes itself once it is accepted.

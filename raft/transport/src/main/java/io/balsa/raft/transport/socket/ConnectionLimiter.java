@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 
 import org.jspecify.annotations.Nullable;
 
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -25,6 +26,7 @@ final class ConnectionLimiter {
     private static final class Connection {
         final Channel channel;
         Caller caller = Caller.UNIDENTIFIED;
+        long pendingBytes;
 
         Connection(Channel channel) {
             this.channel = channel;
@@ -72,6 +74,17 @@ final class ConnectionLimiter {
     @Nullable Channel channelOf(Object address) {
         var connection = connections.get(address);
         return connection == null ? null : connection.channel;
+    }
+
+    /// Counts bytes that have arrived from `address` but are no complete frame yet. Returns their
+    /// sum, or 0 once the caller has completed the handshake.
+    long addPending(Object address, int bytes) {
+        var connection = address instanceof InetSocketAddress ? connections.get(address) : null;
+        if (connection == null || connection.caller != Caller.UNIDENTIFIED) {
+            return 0;
+        }
+        connection.pendingBytes += bytes;
+        return connection.pendingBytes;
     }
 
     /// The caller from `address` has completed the handshake, with all required proofs.

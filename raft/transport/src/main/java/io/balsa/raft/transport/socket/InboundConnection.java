@@ -67,7 +67,31 @@ final class InboundConnection implements InboundStream {
     }
 
     @Override
+    public int frameBytesMax() {
+        var bytesMax = inboundConnections.context().limits().frameBytesMax();
+        return caller == null ? Math.min(bytesMax, UNIDENTIFIED_BYTES_MAX) : bytesMax;
+    }
+
+    @Override
+    public void admitSender(byte[] start) {
+        try {
+            var hello = Frames.parseHello(start);
+            var handshake = inboundConnections.context().handshake();
+            if (handshake.secret() != null && hello.getProofsCount() == 0) {
+                close(CloseReason.HANDSHAKE_REJECTED, handshake.wrongSecret(hello.getFrom()));
+            } else {
+                var _ = admits(hello);
+            }
+        } catch (MalformedFrame e) {
+            reject(CloseReason.MALFORMED, "a malformed frame: " + e.why());
+        }
+    }
+
+    @Override
     public void onFrame(byte[] bytes) {
+        if (caller == null) {
+            inboundConnections.onUnidentifiedFrame(this, bytes.length);
+        }
         onFrame(bytes, null);
     }
 
@@ -82,7 +106,7 @@ final class InboundConnection implements InboundStream {
         }
         inboundConnections.context().counters().framesReceived.increment();
         callerCounters().bytesReceived.add(bytes.length);
-        if (bytes.length > inboundConnections.context().limits().frameBytesMax()) {
+        if (expected == null && bytes.length > frameBytesMax()) {
             rejectOversize(bytes.length);
             return;
         }
@@ -118,11 +142,14 @@ final class InboundConnection implements InboundStream {
 
     @Override
     public void rejectOversize(long bytes) {
+        var bytesMax = inboundConnections.context().limits().frameBytesMax();
         reject(
                 CloseReason.OVERSIZE,
-                ("a frame of %d bytes, but the limit is %d: give all members the"
-                                + " same frameBytesMax")
-                        .formatted(bytes, inboundConnections.context().limits().frameBytesMax()));
+                bytes <= bytesMax
+                        ? "a frame of %d bytes before the handshake".formatted(bytes)
+                        : ("a frame of %d bytes, but the limit is %d: give all members the"
+                                        + " same frameBytesMax")
+                                .formatted(bytes, bytesMax));
     }
 
     @Override

@@ -62,7 +62,13 @@ final class InboundConnections implements InboundStreams {
     public ChannelHandler connectionFilter(ProtocolDetector detector, SocketSettings sockets) {
         var addresses = new SourceAddressCheck(context.loop(), Resolver.SYSTEM, routes::hosts);
         var rejections = new ConnectionFilter.Rejections(context.counters(), rateLimitedLog);
-        return new ConnectionFilter(detector, connections, sockets, addresses, rejections);
+        return new ConnectionFilter(
+                detector,
+                connections,
+                sockets,
+                addresses,
+                rejections,
+                !context.protocol().sendsHelloWithEachFrame());
     }
 
     /// The nonce for a caller's proof. If a proxy may share connections, it is constant for this
@@ -87,6 +93,10 @@ final class InboundConnections implements InboundStreams {
         receivers.onStreamOpened(caller);
         routes.onAdvertised(caller.member(), hello.getAddress(), hello.getLoggedAddress());
         routes.reconnectNow(caller.member());
+    }
+
+    void onUnidentifiedFrame(InboundConnection stream, int bytes) {
+        connections.addPending(stream.address(), -bytes);
     }
 
     void onClosed(InboundConnection.Caller caller, InboundConnection stream) {

@@ -63,6 +63,10 @@ final class InboundTcpStream implements FrameStream, TcpFrameDecoder.Listener {
         }
     }
 
+    int frameBytesMax() {
+        return inbound().frameBytesMax();
+    }
+
     private InboundStream inbound() {
         return requireNonNull(inbound, "records follow the preface");
     }

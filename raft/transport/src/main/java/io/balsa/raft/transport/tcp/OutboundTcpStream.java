@@ -30,7 +30,7 @@ final class OutboundTcpStream
 
     @Override
     public void open(StreamListener listener) {
-        connection.open(listener, new TcpFrameDecoder(this, frameBytesMax));
+        connection.open(listener, new TcpFrameDecoder(this, () -> frameBytesMax));
     }
 
     @Override

@@ -10,6 +10,8 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.function.IntSupplier;
+
 /// Splits the received bytes into records. Runs on the event loop only.
 final class TcpFrameDecoder extends ChannelInboundHandlerAdapter {
     /// Receives the decoded input, on the event loop.
@@ -38,15 +40,15 @@ final class TcpFrameDecoder extends ChannelInboundHandlerAdapter {
     private static final int CLOSE_MESSAGE_BYTES_MAX = 4 << 10;
 
     private final Listener listener;
-    private final int bytesMax;
+    private final IntSupplier bytesMax;
     private int prefaceRead;
     private int headRead;
     private int head;
     private @Nullable InboundFrame content;
     private boolean isClosed;
 
-    /// @param bytesMax the largest frame
-    TcpFrameDecoder(Listener listener, int bytesMax) {
+    /// @param bytesMax the largest frame that may come next
+    TcpFrameDecoder(Listener listener, IntSupplier bytesMax) {
         this.listener = listener;
         this.bytesMax = bytesMax;
     }
@@ -95,7 +97,10 @@ final class TcpFrameDecoder extends ChannelInboundHandlerAdapter {
         }
         headRead = 0;
         var length = TcpFraming.length(head);
-        if (length > (TcpFraming.isCloseMessage(head) ? CLOSE_MESSAGE_BYTES_MAX : bytesMax)) {
+        if (length
+                > (TcpFraming.isCloseMessage(head)
+                        ? CLOSE_MESSAGE_BYTES_MAX
+                        : bytesMax.getAsInt())) {
             isClosed = true;
             listener.onOversize(length);
         } else {

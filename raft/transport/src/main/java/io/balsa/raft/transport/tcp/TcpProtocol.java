@@ -6,6 +6,7 @@ import io.balsa.raft.transport.protocol.ListeningSocket;
 import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.raft.transport.protocol.TrafficKind;
 import io.balsa.raft.transport.protocol.TransportProtocol;
+import io.balsa.raft.transport.protocol.TransportProtocol.OutboundStream;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 
@@ -37,15 +38,15 @@ public final class TcpProtocol implements TransportProtocol {
                 address,
                 sockets,
                 inboundStreams.connectionFilter(ConnectionPreface.TCP, sockets),
-                accepted -> initialize(accepted, inboundStreams, sockets.limits().frameBytesMax()));
+                accepted -> initialize(accepted, inboundStreams));
     }
 
-    private static void initialize(Channel accepted, InboundStreams inboundStreams, int bytesMax) {
+    private static void initialize(Channel accepted, InboundStreams inboundStreams) {
         accepted.config()
                 .setRecvByteBufAllocator(
                         new AdaptiveRecvByteBufAllocator(READ_BYTES, READ_BYTES, READ_BYTES_MAX));
         var line = new InboundTcpStream(accepted, inboundStreams);
-        accepted.pipeline().addLast(new TcpFrameDecoder(line, bytesMax));
+        accepted.pipeline().addLast(new TcpFrameDecoder(line, line::frameBytesMax));
     }
 
     @Override

@@ -93,6 +93,17 @@ class TcpConnectionsIT {
     }
 
     @Test
+    void rejectsALargeFrameBeforeTheHandshakeAsSoonAsItIsAnnounced() throws IOException {
+        try (var caller = new RawTcpConnection(transport.port())) {
+            caller.open();
+            caller.say(ByteBuffer.allocate(Integer.BYTES).putInt(100_000).array());
+
+            caller.awaitPreface();
+            assertThat(caller.awaitCloseMessage()).contains("100000 bytes before the handshake");
+        }
+    }
+
+    @Test
     void sendsTheReasonForARejection() throws IOException {
         try (var caller = new RawTcpConnection(transport.port())) {
             caller.open();
