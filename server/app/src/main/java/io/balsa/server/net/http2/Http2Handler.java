@@ -60,8 +60,8 @@ public final class Http2Handler extends Http2ConnectionHandler {
     private static final WriteBufferWaterMark WRITE_BYTES =
             new WriteBufferWaterMark(256 << 10, 512 << 10);
 
-    /// A client may cancel all its calls twice within this window. More resets are treated as a
-    /// rapid-reset attack.
+    /// A client may cancel all its calls twice within this window, before their responses begin.
+    /// More resets are treated as a rapid-reset attack.
     private static final int RESETS_WINDOW_SECONDS = 10;
 
     /// These bound how late a timeout is noticed.
@@ -136,7 +136,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
             ChannelHandlerContext context, Function<Http2Output, Http2Exchange.Factory> exchanges) {
         var output = new Http2Output(this, context);
         unsentHeaderBytes = output::unsentHeaderBytes;
-        decoder().frameListener(new Frames(exchanges.apply(output)));
+        decoder().frameListener(new Frames(exchanges.apply(output), output));
         connection()
                 .addListener(
                         new Http2ConnectionAdapter() {
@@ -317,10 +317,14 @@ public final class Http2Handler extends Http2ConnectionHandler {
 
     private final class Frames extends Http2FrameAdapter {
         private final Http2Exchange.Factory exchanges;
+        private final Http2Output output;
 
         private int lastStream;
+        private int earlyResets;
+        private long resetsSinceNanos = System.nanoTime();
 
-        Frames(Http2Exchange.Factory exchanges) {
+        Frames(Http2Exchange.Factory exchanges, Http2Output output) {
+            this.output = output;
             this.exchanges = exchanges;
         }
 
@@ -360,6 +364,25 @@ public final class Http2Handler extends Http2ConnectionHandler {
                 exchange.onEndOfRequest();
             } else if (exchange != null) {
                 incomplete.add(exchange);
+            }
+        }
+
+        /// Clients end a stream by resetting it, once they have what they wanted.
+        @Override
+        public void onRstStreamRead(ChannelHandlerContext context, int id, long error)
+                throws Http2Exception {
+            if (output.hasResponded(connection().stream(id))) {
+                return;
+            }
+            var now = System.nanoTime();
+            if (now - resetsSinceNanos >= SECONDS.toNanos(RESETS_WINDOW_SECONDS)) {
+                resetsSinceNanos = now;
+                earlyResets = 0;
+            }
+            if (++earlyResets > 2L * limits.callsPerConnectionMax()) {
+                throw Http2Exception.connectionError(
+                        Http2Error.ENHANCE_YOUR_CALM,
+                        "too many calls were reset without a response");
             }
         }
 
@@ -403,7 +426,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
                             .maxHeaderListSize(client.limits().httpHeadBytesMax()));
             validateRequiredPseudoHeaders(true);
             encoderIgnoreMaxHeaderListSize(true);
-            decoderEnforceMaxRstFramesPerWindow(2 * streamsMax, RESETS_WINDOW_SECONDS);
+            decoderEnforceMaxRstFramesPerWindow(0, 0); // It would count every reset.
             encoderEnforceMaxRstFramesPerWindow(2 * streamsMax, RESETS_WINDOW_SECONDS);
             gracefulShutdownTimeoutMillis(-1);
             frameListener(new Http2FrameAdapter());

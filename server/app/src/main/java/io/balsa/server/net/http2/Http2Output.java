@@ -86,6 +86,8 @@ public final class Http2Output {
     /// Marks a stream whose last frame has been written. Later ones are dropped.
     private final Http2Connection.PropertyKey endedKey;
 
+    private final Http2Connection.PropertyKey respondedKey;
+
     private final Queue<Frame> queue = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isTurnDue = new AtomicBoolean();
 
@@ -100,6 +102,7 @@ public final class Http2Output {
         this.context = context;
         this.connection = handler.connection();
         this.endedKey = connection.newKey();
+        this.respondedKey = connection.newKey();
         this.windows = handler.encoder().flowController();
         this.hpack = (Http2HeadersEncoder) handler.encoder().configuration().headersConfiguration();
     }
@@ -191,6 +194,7 @@ public final class Http2Output {
             drop(frame);
             return;
         }
+        stream.setProperty(respondedKey, true);
         if (frame.isLast()) {
             stream.setProperty(endedKey, true);
         }
@@ -214,6 +218,11 @@ public final class Http2Output {
                         .addListener(_ -> onWritten(frame));
             }
         }
+    }
+
+    /// Whether any frame of the stream has been written.
+    boolean hasResponded(Http2Stream stream) {
+        return stream.getProperty(respondedKey) != null;
     }
 
     private static void drop(Frame frame) {

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 ///   see [io.balsa.server.net.limit.ConnectionLimit]
 /// @param callsPerConnectionMax the maximum number of concurrent gRPC calls per connection; further
 ///   calls wait in the client or are rejected. A client that cancels more than twice as many in 10
-///   s is disconnected
+///   s, before their responses begin, is disconnected
 /// @param httpHeadBytesMax the maximum size of the request line (414), and of the headers (431)
 /// @param httpBodyBytesMax the maximum size of an HTTP request body (413)
 /// @param grpcMessageBytesMax the maximum size of a gRPC message (`INVALID_ARGUMENT`)
