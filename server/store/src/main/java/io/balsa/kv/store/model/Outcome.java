@@ -36,10 +36,10 @@ public record Outcome(
                             filter.mod().max(),
                             filter.create().min(),
                             filter.create().max(),
-                            sort.by().ordinal(),
-                            sort.order().ordinal(),
+                            sort.by().name().hashCode(),
+                            sort.order().name().hashCode(),
                             limit,
-                            parts.ordinal());
+                            parts.name().hashCode());
             case Txn(_, var success, var failure) -> hash(hash(6, success), failure);
         };
     }
