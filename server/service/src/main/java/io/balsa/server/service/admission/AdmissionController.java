@@ -1,12 +1,9 @@
 package io.balsa.server.service.admission;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.runtime.ServiceRuntime;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.EnumMap;
 import java.util.Map;
@@ -19,9 +16,6 @@ import java.util.concurrent.CompletableFuture;
 /// A request over budget queues only behind requests of the same principal. That keeps the queues
 /// that all clients share short: the Raft inbox, the log and the apply thread.
 public final class AdmissionController {
-    /// Expensive work is paced for this long after a request from another owner.
-    private static final long CONTENTION_NANOS = SECONDS.toNanos(2);
-
     private static final int SHARES_WHEN_IDLE = 4;
     private static final int SHARES_WHEN_BUSY = 32;
     private static final int APPLY_SHARES = 8;
@@ -33,15 +27,13 @@ public final class AdmissionController {
     private final Map<WorkClass, FairQueue> queues = new EnumMap<>(WorkClass.class);
     private final Workers workers;
     private final Scheduler timer;
-
-    private volatile @Nullable Object lastOwner;
-    private volatile long contendedUntil;
+    private final Contention contention;
 
     /// @param timeoutNanos how long a request may wait for admission
     public AdmissionController(ServiceRuntime runtime, long timeoutNanos) {
         this.timer = runtime.scheduler();
         this.cpus = runtime.cpus();
-        this.contendedUntil = timer.nanoTime();
+        this.contention = new Contention(timer.nanoTime());
         this.workers = new Workers(runtime, timeoutNanos);
         for (var work : WorkClass.values()) {
             var limits =
@@ -57,13 +49,8 @@ public final class AdmissionController {
     /// Completes when the requester's budget has capacity for `units` of work.
     public CompletableFuture<FairQueue.Permit> admit(
             Requester requester, WorkClass work, int units) {
-        if (work != WorkClass.PROBE
-                && work != WorkClass.MONITORING
-                && !requester.owner().equals(lastOwner)) {
-            if (lastOwner != null) {
-                contendedUntil = timer.nanoTime() + CONTENTION_NANOS;
-            }
-            lastOwner = requester.owner();
+        if (work != WorkClass.PROBE && work != WorkClass.MONITORING) {
+            contention.onRequest(requester.owner(), timer.nanoTime());
         }
         return requireNonNull(queues.get(work)).acquire(requester, units);
     }
@@ -73,10 +60,11 @@ public final class AdmissionController {
         permit.releaseAfter(pauseNanos, timer);
     }
 
-    /// Runs an expensive task on one of the [Workers]. While the member has other clients, the
-    /// owner is limited to a share of the machine's CPU time: 1/4, or 1/32 if no CPU is idle and
-    /// every task therefore delays other requests.
+    /// Runs an expensive task on one of the [Workers]. While there is [Contention], the owner is
+    /// limited to a share of the machine's CPU time: 1/4, or 1/32 if no CPU is idle and every task
+    /// therefore delays other requests.
     public <T> CompletableFuture<T> compute(Requester requester, Callable<T> task) {
+        contention.onExpensiveTask(requester.owner());
         return workers.run(requester, this::pace, task);
     }
 
@@ -84,12 +72,12 @@ public final class AdmissionController {
     /// result continues without queuing again, so results do not pile up between the steps, where
     /// no memory budget accounts for them.
     public <T> CompletableFuture<T> encode(Requester requester, Callable<T> task) {
+        contention.onExpensiveTask(requester.owner());
         return workers.finish(requester, this::pace, task);
     }
 
     private long pace(long costNanos) {
-        var now = timer.nanoTime();
-        if (now - contendedUntil >= 0) {
+        if (!contention.exists(timer.nanoTime())) {
             return 0;
         }
         return costNanos * (cpus.areBusy() ? SHARES_WHEN_BUSY : SHARES_WHEN_IDLE) / cpus.count();
@@ -98,6 +86,7 @@ public final class AdmissionController {
     /// Runs the dry run of a transaction that may visit `keys` keys. Clients of other members
     /// depend on the apply threads too, so the owner is always limited to a share of their time.
     public <T> CompletableFuture<T> dryRun(Requester requester, long keys, Callable<T> task) {
+        contention.onExpensiveTask(requester.owner());
         return workers.run(
                 requester,
                 costNanos ->
