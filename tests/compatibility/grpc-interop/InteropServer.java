@@ -2,6 +2,7 @@ import io.balsa.server.net.ClientPort;
 import io.balsa.server.net.grpc.CallCounts;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.limit.ClientPortLimits;
+import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.request.CallClassifier.Classification;
 import io.balsa.server.service.request.CallClassifier.Reserve;
 import io.grpc.BindableService;
@@ -28,7 +29,10 @@ final class InteropServer {
         try (var timer = Executors.newSingleThreadScheduledExecutor();
                 var port =
                         new ClientPort(
-                                ClientPortLimits.defaults(), (_, _) -> trusted, new CallCounts())) {
+                                ClientPortLimits.defaults(),
+                                Ledger.ofHeap(),
+                                (_, _) -> trusted,
+                                new CallCounts())) {
             var service = TestServiceGrpc.bindService(new TestServiceImpl(timer));
             BindableService echoingMetadata =
                     () -> ServerInterceptors.intercept(service, TestServiceImpl.interceptors());

@@ -12,7 +12,6 @@ import io.balsa.server.config.ServerConfig.StoreLimits;
 import io.balsa.server.config.Settings.Bounds;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.net.limit.ClientPortLimits.KeepAlive;
-import io.balsa.server.net.limit.ClientPortLimits.Memory;
 import io.balsa.server.net.limit.ClientPortLimits.Timeouts;
 import io.balsa.server.service.watch.WatchLimits;
 
@@ -28,8 +27,6 @@ final class LimitConfigReader {
 
     /// What a member needs besides its index, including the 19 MiB of a password hash.
     private static final long RESERVED_HEAP_BYTES = 64 << 20;
-
-    private static final int HEAP_PERCENT_MAX = 50;
 
     private final Settings settings;
 
@@ -65,9 +62,6 @@ final class LimitConfigReader {
                 count("http_head_bytes_max", defaults.httpHeadBytesMax()),
                 defaults.httpBodyBytesMax(),
                 defaults.grpcMessageBytesMax(),
-                Memory.ofHeap(
-                        percent("request_heap_percent", Memory.REQUEST_HEAP_PERCENT),
-                        percent("response_heap_percent", Memory.RESPONSE_HEAP_PERCENT)),
                 new Timeouts(
                         millis("handshake_timeout_ms", timeouts.handshakeTimeoutNanos()),
                         millis("request_timeout_ms", timeouts.requestTimeoutNanos()),
@@ -83,9 +77,7 @@ final class LimitConfigReader {
     }
 
     private WatchLimits watches() {
-        var heapPercent = percent("watch_heap_percent", WatchLimits.HEAP_PERCENT);
         return new WatchLimits(
-                heapPercent * (Runtime.getRuntime().maxMemory() / 100),
                 count("watches_per_connection_max", WatchLimits.CONNECTION_WATCHES_MAX),
                 millis("watch_progress_interval_ms", WatchLimits.PROGRESS_INTERVAL_NANOS));
     }
@@ -103,10 +95,6 @@ final class LimitConfigReader {
     private long bytesOrZero(String key) {
         var bounds = new Bounds(0, BYTES_MAX, key + " cannot be negative");
         return settings.number("limits." + key, 0, bounds);
-    }
-
-    private int percent(String key, int defaultValue) {
-        return (int) limit(key, defaultValue, HEAP_PERCENT_MAX);
     }
 
     private long millis(String key, long defaultValue) {

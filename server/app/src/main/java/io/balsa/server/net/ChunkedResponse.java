@@ -3,7 +3,7 @@ package io.balsa.server.net;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.server.net.http.StreamedBody;
-import io.balsa.server.net.limit.MemoryBudget;
+import io.balsa.server.service.memory.MemoryBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;

@@ -10,6 +10,7 @@ import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http2.Http2Handler;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
+import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.request.CallClassifier;
 import io.balsa.tls.netty.NettyTls;
 import io.grpc.BindableService;
@@ -75,11 +76,13 @@ public final class ClientPort implements AutoCloseable {
 
     /// Starts the event loops of a port that has no listeners yet.
     ///
+    /// @param ledger is charged for what its clients make it hold
     /// @param classifier decides whose share of the limits a request uses
     /// @param calls counts its gRPC calls
-    public ClientPort(ClientPortLimits limits, CallClassifier classifier, CallCounts calls) {
+    public ClientPort(
+            ClientPortLimits limits, Ledger ledger, CallClassifier classifier, CallCounts calls) {
         this.calls = calls;
-        this.shared = ClientConnection.Shared.of(classifier, limits);
+        this.shared = ClientConnection.Shared.of(classifier, limits, ledger);
         this.failure = shared.memory().exhaustion();
         loops.forEach(loop -> loop.terminationFuture().addListener(_ -> onEventLoopTerminated()));
     }

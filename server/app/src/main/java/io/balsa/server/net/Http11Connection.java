@@ -14,8 +14,8 @@ import io.balsa.server.net.http.StreamedBody;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.net.limit.PortMemory;
-import io.balsa.server.net.limit.Reservation;
 import io.balsa.server.net.limit.UnexpectedErrorLog;
+import io.balsa.server.service.memory.Reservation;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -158,7 +158,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         }
         partialHeadMemory.release();
         partialHeadMemory = client.unclassifiedRequests().reservation();
-        return !partialHeadMemory.addWaiting(PartialHttpRequest.bytes(decoder.partialHead()));
+        return !partialHeadMemory.addLasting(PartialHttpRequest.bytes(decoder.partialHead()));
     }
 
     @Override
@@ -197,7 +197,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             pipelinedMemory = client.unclassifiedRequests().reservation();
         }
         var bytes = PartialHttpRequest.bytesOfPart(message);
-        isPipelineOverflowed = isPipelineOverflowed || !pipelinedMemory.addWaiting(bytes);
+        isPipelineOverflowed = isPipelineOverflowed || !pipelinedMemory.addLasting(bytes);
         if (isPipelineOverflowed) {
             ReferenceCountUtil.release(message);
         } else {
@@ -271,7 +271,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
     /// The response, or a 503 if it exceeds the memory budget.
     private HttpResponse withinBudget(HttpResponse response, Reservation reservation) {
         var bytes = response.body().remaining();
-        return reservation.add(bytes) || bytes <= limits.fallbackResponseBytes()
+        return reservation.add(bytes) || bytes <= ClientPortLimits.ALLOWANCE_BYTES
                 ? response
                 : handler.rejected(HttpResponse.error(503, memory.responsesFull(bytes)));
     }

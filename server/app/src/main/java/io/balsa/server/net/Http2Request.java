@@ -28,7 +28,6 @@ import io.netty.handler.codec.http2.HttpConversionUtil;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -135,14 +134,12 @@ final class Http2Request implements Http2Exchange {
         var encoded = HttpResponses.encoded(response, isHead);
         var bytes = STREAM_BYTES + response.body().remaining();
         request.release();
-        for (var budget : List.of(request.responses(), client.fallbackResponses())) {
-            var memory = budget.reservation();
-            if (memory.add(bytes)) {
-                return () -> {
-                    client.throttle().penalize(request.isPenalty(encoded.status().code()) ? 1 : 0);
-                    send(encoded, memory::release);
-                };
-            }
+        var memory = client.reserve(request.responses(), bytes);
+        if (memory != null) {
+            return () -> {
+                client.throttle().penalize(request.isPenalty(encoded.status().code()) ? 1 : 0);
+                send(encoded, memory::release);
+            };
         }
         return () -> reject(HttpResponse.error(503, client.memory().responsesFull(bytes)));
     }
@@ -164,7 +161,7 @@ final class Http2Request implements Http2Exchange {
         abandonRequest();
         client.throttle().penalize(1);
         var encoded = HttpResponses.encoded(handler.rejected(response), isHead);
-        var memory = client.fallbackResponses().reservation();
+        var memory = client.allowance().reservation();
         if (memory.add(encoded.content().readableBytes())) {
             send(encoded, memory::release);
         } else {

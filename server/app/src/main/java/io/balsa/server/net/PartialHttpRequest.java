@@ -12,10 +12,11 @@ import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.HttpTarget;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
-import io.balsa.server.net.limit.MemoryBudget;
 import io.balsa.server.net.limit.PortMemory;
-import io.balsa.server.net.limit.Reservation;
 import io.balsa.server.net.limit.UnexpectedErrorLog;
+import io.balsa.server.service.memory.Account;
+import io.balsa.server.service.memory.MemoryBudget;
+import io.balsa.server.service.memory.Reservation;
 import io.balsa.server.service.request.CallClassifier.Classification;
 import io.balsa.server.service.request.Credentials;
 import io.netty.buffer.ByteBuf;
@@ -41,8 +42,6 @@ import java.util.concurrent.Executor;
 
 /// A request whose head has arrived, and whose body may still be arriving.
 final class PartialHttpRequest {
-    private static final int FIRST_BODY_BYTES = 256;
-
     /// The approximate memory of a head, and of each of its headers, in addition to their
     /// characters.
     private static final int HEAD_BYTES = 512;
@@ -68,8 +67,8 @@ final class PartialHttpRequest {
     /// Replaces `memoryReservation` for a long-lived request.
     private final Reservation openCallReservation;
 
-    /// How many bytes of the body are reserved.
-    private long reservedBytes;
+    /// The announced size of the body, or else the largest that is allowed.
+    private final int bodyBytesMax;
 
     private ByteBuf body = Unpooled.EMPTY_BUFFER;
 
@@ -97,17 +96,15 @@ final class PartialHttpRequest {
         var session = client.tlsSession();
         var credentials = Credentials.of(headers, session, client.address());
         this.owner = client.classify(method + " " + target.path(), credentials);
-        this.memoryReservation = memory.requests(owner).reservation();
-        this.openCallReservation = memory.openCalls(owner).reservation();
-        if (!memoryReservation.add(bytes(head))) {
+        var announced = HttpUtil.getContentLength(head, (long) limits.httpBodyBytesMax());
+        checkBodyBytes(announced);
+        this.bodyBytesMax = (int) announced;
+        this.openCallReservation = client.budget(Account.STREAMS, owner).reservation();
+        var reserved = client.reserve(client.budget(Account.REQUESTS, owner), bytes(head));
+        if (reserved == null) {
             throw new HttpRejection(503, memory.requestsFull());
         }
-        try {
-            reserve(HttpUtil.getContentLength(head, 0L));
-        } catch (HttpRejection rejection) {
-            release();
-            throw rejection;
-        }
+        this.memoryReservation = reserved;
     }
 
     /// The approximate memory of a request's head.
@@ -139,7 +136,7 @@ final class PartialHttpRequest {
 
     /// The budget for its response.
     MemoryBudget responses() {
-        return memory.responses(owner);
+        return client.budget(Account.RESPONSES, owner);
     }
 
     /// Whether memory is so low that the request must arrive within the current read.
@@ -190,12 +187,7 @@ final class PartialHttpRequest {
         }
         var part = received.content();
         if (part.isReadable()) {
-            reserve((long) body.readableBytes() + part.readableBytes());
-            if (body.maxCapacity() == 0) {
-                var roughly = max((long) FIRST_BODY_BYTES, reservedBytes);
-                var most = limits.httpBodyBytesMax();
-                body = Unpooled.buffer((int) min(roughly, most), most);
-            }
+            grow((long) body.readableBytes() + part.readableBytes());
             body.writeBytes(part);
         }
     }
@@ -260,14 +252,15 @@ final class PartialHttpRequest {
         return headers;
     }
 
-    /// Reserves memory for a body of this size.
-    private void reserve(long bytes) throws HttpRejection {
-        checkBodyBytes(bytes);
-        if (bytes > reservedBytes) {
-            if (!memoryReservation.add(bytes - reservedBytes)) {
+    /// A body takes memory as its bytes arrive, not when its length is announced.
+    private void grow(long neededBytes) throws HttpRejection {
+        checkBodyBytes(neededBytes);
+        if (neededBytes > body.capacity()) {
+            var capacity = (int) max(neededBytes, min(2 * neededBytes, bodyBytesMax));
+            if (!memoryReservation.add(capacity - body.capacity())) {
                 throw new HttpRejection(503, memory.requestsFull());
             }
-            reservedBytes = bytes;
+            body = Unpooled.buffer(capacity, capacity).writeBytes(body);
         }
     }
 

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.ThreadRuntime;
+import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.micrometer.core.instrument.Timer;
@@ -31,6 +32,7 @@ public final class ProcessRuntime implements ServiceRuntime, Scheduler, AutoClos
     private static final long IDLE_SECONDS = 10;
 
     private final ScheduledThreadPoolExecutor timers;
+    private final Ledger memory = Ledger.ofHeap();
     private final List<ExecutorService> pools = new CopyOnWriteArrayList<>();
     private final ThreadRuntime lanes = new ThreadRuntime("service");
     private final SecureRandom random = new SecureRandom();
@@ -121,6 +123,11 @@ public final class ProcessRuntime implements ServiceRuntime, Scheduler, AutoClos
     @Override
     public <T> T await(CompletableFuture<T> future) {
         return future.join();
+    }
+
+    @Override
+    public Ledger memory() {
+        return memory;
     }
 
     @Override

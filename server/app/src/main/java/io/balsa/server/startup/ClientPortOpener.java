@@ -16,6 +16,7 @@ import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
 import io.balsa.server.net.limit.ClientPortLimits;
+import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.request.CallClassifier;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.tls.Credentials;
@@ -47,6 +48,7 @@ import java.util.function.Supplier;
 /// @param reloads receives what applies a changed configuration to the port
 record ClientPortOpener(
         ServerConfig config,
+        Ledger ledger,
         OpenResources parts,
         CompletableFuture<Throwable> failure,
         CompletableFuture<?> ready,
@@ -80,7 +82,7 @@ record ClientPortOpener(
         }
         var tls =
                 tls(credentials -> metrics.bindExpiry("client", credentials), ClientPort.PROTOCOLS);
-        var port = parts.add(new ClientPort(limits(config), classifier, metrics.calls()));
+        var port = parts.add(new ClientPort(limits(config), ledger, classifier, metrics.calls()));
         reloads.add(changed -> reload(port, changed));
         var _ = port.failure().thenAccept(failure::complete);
         var clientPort = 0;
@@ -117,9 +119,11 @@ record ClientPortOpener(
                         return false;
                     }
                 };
-        var anyone = new CallClassifier.Classification("", false, CallClassifier.Reserve.PROBE);
+        var anyone = new CallClassifier.Classification("", false, CallClassifier.Reserve.NONE);
         var tls = tls(_ -> {}, List.of(NettyTls.HTTP_1_1));
-        var port = parts.add(new ClientPort(limits(config), (_, _) -> anyone, new CallCounts()));
+        var port =
+                parts.add(
+                        new ClientPort(limits(config), ledger, (_, _) -> anyone, new CallCounts()));
         for (var listener : config.listeners()) {
             if (listener.purpose() == Purpose.CLIENTS
                     || listener.purpose() == Purpose.HTTP_CLIENTS) {

@@ -224,7 +224,13 @@ public final class ProcessMachine implements Supervisor.Machine {
     public void explainWaiting() throws StartException {
         if (ports == OpenPorts.ALL) {
             loading.join();
-            new ClientPortOpener(configured, explanation, failure, completedFuture(true), List.of())
+            new ClientPortOpener(
+                            configured,
+                            runtime.memory(),
+                            explanation,
+                            failure,
+                            completedFuture(true),
+                            List.of())
                     .openToExplain(supervisor::reasonForWaiting);
         }
     }

@@ -214,7 +214,8 @@ public final class StartupSequence {
         var apis = clientPorts.add(new ClientApis(config, member, urls, tracing));
         var grpc = apis.grpc(new MetricsDiagnostics(metrics, process), metrics.revisionTimes());
         var accepts = member.readyForConnections();
-        var opener = new ClientPortOpener(config, clientPorts, failure, accepts, reloads);
+        var ledger = member.environment().runtime().memory();
+        var opener = new ClientPortOpener(config, ledger, clientPorts, failure, accepts, reloads);
         var port = opener.open(handlers(apis, grpc, metrics), member.pipeline().access(), metrics);
         clientAddress.set(listen.withPort(port));
         if (port != 0) {

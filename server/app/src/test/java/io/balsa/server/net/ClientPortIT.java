@@ -14,6 +14,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.limit.ClientPortLimits;
+import io.balsa.server.service.memory.Ledger;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
@@ -36,6 +37,7 @@ class ClientPortIT {
                 fixture.keep(
                         new ClientPort(
                                 ClientPortLimits.defaults(),
+                                Ledger.ofHeap(),
                                 PortFixture.BY_ADDRESS,
                                 fixture.calls));
         var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);

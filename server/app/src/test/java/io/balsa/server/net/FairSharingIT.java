@@ -16,7 +16,9 @@ import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
-import io.balsa.server.net.limit.ClientPortLimits.Memory;
+import io.balsa.server.service.memory.Account;
+import io.balsa.server.service.request.CallClassifier.Classification;
+import io.balsa.server.service.request.CallClassifier.Reserve;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -52,11 +54,10 @@ class FairSharingIT {
     @ParameterizedTest
     @ValueSource(strings = {"", "mallory"})
     void silentStreamsLeaveCapacityForOtherOwnersAndForRenewals(String attacker) throws Exception {
-        var port = port(echo(), new Memory(4 * MIB, MIB));
+        var port = port(echo(), 4 * MIB);
         openStreams(port, attacker, EchoService.FOREVER);
 
-        assertThat(stream(grpc(port, attacker), EchoService.FOREVER, "a"))
-                .startsWith("RESOURCE_EXHAUSTED");
+        fixture.awaitShortage();
         assertThat(stream(grpc(port, attacker), EchoService.RENEW, "a")).isEqualTo("OK a");
         assertThat(stream(grpc(port, "alice"), EchoService.FOREVER, "a")).isEqualTo("OK a");
     }
@@ -64,11 +65,10 @@ class FairSharingIT {
     @ParameterizedTest
     @ValueSource(strings = {"", "mallory"})
     void silentRenewalsLeaveCapacityForThoseOfOtherOwners(String attacker) throws Exception {
-        var port = port(echo(), new Memory(4 * MIB, MIB));
+        var port = port(echo(), 4 * MIB);
         openStreams(port, attacker, EchoService.RENEW);
 
-        assertThat(stream(grpc(port, attacker), EchoService.RENEW, "a"))
-                .startsWith("RESOURCE_EXHAUSTED");
+        fixture.awaitShortage();
         assertThat(stream(grpc(port, "alice"), EchoService.RENEW, "a")).isEqualTo("OK a");
     }
 
@@ -76,7 +76,7 @@ class FairSharingIT {
     void unreadHttpResponsesLeaveCapacityForOtherOwners() throws Exception {
         HttpHandler large =
                 _ -> completedStage(HttpResponse.of(200, "a/b", ByteBuffer.allocate(8 * MIB)));
-        var port = port(large, new Memory(MIB, 80 * MIB));
+        var port = port(large, 80 * MIB);
         var statuses = new ArrayList<String>();
         for (var i = 0; i < 12; i++) {
             statuses.add(status(send(port, head("GET /", "mallory", 0))));
@@ -90,7 +90,7 @@ class FairSharingIT {
     @ValueSource(booleans = {false, true})
     void unreadGrpcResponsesLeaveCapacityForOtherOwners(boolean inBatches) throws Exception {
         var method = inBatches ? EchoService.BATCHES : EchoService.FOREVER;
-        var port = port(echo(), new Memory(16 * MIB, 4 * MIB));
+        var port = port(echo(), 4 * MIB);
         var deaf = withToken(fixture.grpc(port, 1), "mallory");
         var text = "x".repeat(100_000);
         for (var i = 0; i < 50; i++) {
@@ -98,10 +98,12 @@ class FairSharingIT {
             call.start(new ClientCall.Listener<>() {}, new Metadata());
             call.sendMessage(text);
             var sentBytes = (i + 1L) * text.length();
-            await("it has arrived", () -> fixture.calls.receivedBytes() >= sentBytes);
+            await(
+                    "it has arrived",
+                    () -> fixture.calls.receivedBytes() >= sentBytes || fixture.hasHadShortage());
         }
 
-        assertThat(stream(grpc(port, "mallory"), method, text + text)).startsWith("UNAVAILABLE");
+        fixture.awaitShortage();
         assertThat(stream(grpc(port, "alice"), method, text + text)).startsWith("OK x");
     }
 
@@ -109,15 +111,15 @@ class FairSharingIT {
     @ValueSource(strings = {"", "mallory"})
     void requestsThatNeverEndLeaveCapacityForOtherOwnersAndForProbes(String attacker)
             throws Exception {
-        var port = port(echo(), new Memory(4 * MIB, 4 * MIB));
+        var port = port(echo(), 8 * MIB);
         for (var bytes : new int[] {300_000, 30_000, 3_000}) {
             for (var i = 0; i < 15; i++) {
-                status(send(port, head("POST /", attacker, bytes)));
+                send(port, head("POST /", attacker, bytes) + "x".repeat(bytes - 1));
             }
         }
 
-        assertThat(status(send(port, head("POST /", attacker, 300_000)))).isEqualTo("503");
-        assertThat(status(send(port, head("GET /Probe", attacker, 0)))).isEqualTo("200");
+        fixture.awaitShortage();
+        assertThat(status(send(port, head("GET /", attacker, 0)))).isEqualTo("200");
         assertThat(EchoService.say(grpc(port, "alice"), "x".repeat(200_000))).hasSize(200_000);
     }
 
@@ -126,7 +128,7 @@ class FairSharingIT {
     @ValueSource(strings = {"", "mallory"})
     void pinnedBuffersCloseOnlyTheConnectionsOfTheirOwner(String attacker) throws Exception {
         var rejections = new AtomicInteger();
-        var port = port(counting(rejections), new Memory(4 * MIB, 4 * MIB));
+        var port = port(counting(rejections), 8 * MIB);
         var alice = grpc(port, "alice");
         for (var connection = 0; connection < 600; connection++) {
             pinBuffer(port, attacker);
@@ -167,7 +169,7 @@ class FairSharingIT {
         HttpHandler handler =
                 _ -> completedStage(HttpResponse.text(200, "" + served.incrementAndGet()));
         var limits = ClientPortLimits.defaults();
-        var shared = ClientConnection.Shared.of(PortFixture.BY_TOKEN, limits);
+        var shared = ClientConnection.Shared.of(PortFixture.BY_TOKEN, limits, fixture.ledger);
         var channel = PortFixture.embedded(handler, limits, shared);
 
         channel.writeInbound(Unpooled.copiedBuffer(head("GET /", "a", 0).repeat(500), ISO_8859_1));
@@ -183,9 +185,11 @@ class FairSharingIT {
 
     @Test
     void sendsNoBatchAfterOneThatWasDropped() throws Exception {
-        var channel = grpc(port(echo(), new Memory(16 * MIB, 1_000)), "alice");
+        var channel = grpc(port(echo(), MIB), "alice");
+        var alice = new Classification("alice", true, Reserve.NONE);
+        fixture.ledger.budget(Account.RESPONSES, alice, "another").reservation().add(670_000);
 
-        assertThat(stream(channel, EchoService.BATCHES, "x".repeat(1_000), "later"))
+        assertThat(stream(channel, EchoService.BATCHES, "x".repeat(70_000), "later"))
                 .isEqualTo("UNAVAILABLE ");
     }
 
@@ -270,12 +274,10 @@ class FairSharingIT {
                 channel, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
-    /// With a body, the port responds with 100 if the budget allows it.
     private static String head(String endpoint, String token, int bodyBytes) {
         return endpoint
                 + " HTTP/1.1\r\nHost: x\r\n"
                 + (token.isEmpty() ? "" : "Authorization: Bearer %s\r\n".formatted(token))
-                + (bodyBytes == 0 ? "" : "Expect: 100-continue\r\n")
                 + "Content-Length: %d\r\n\r\n".formatted(bodyBytes);
     }
 
@@ -289,8 +291,8 @@ class FairSharingIT {
         return new String(socket.getInputStream().readNBytes(12), ISO_8859_1).substring(9);
     }
 
-    private ClientPort port(HttpHandler handler, Memory memory) throws IOException {
-        var limits = ClientPortLimits.defaults().withMemory(memory);
-        return fixture.portByToken(new EchoService(), handler, limits);
+    private ClientPort port(HttpHandler handler, long bytes) throws IOException {
+        var limits = ClientPortLimits.defaults();
+        return fixture.withMemory(bytes).portByToken(new EchoService(), handler, limits);
     }
 }

@@ -8,7 +8,6 @@ import io.balsa.kv.store.auth.Principal;
 import io.balsa.server.api.gateway.Gateway;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpRoutes;
-import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.process.ProcessRuntime;
 import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.runtime.ServiceRuntime;
@@ -44,7 +43,7 @@ class GatewayFailuresIT {
 
     @Test
     void aMessageThatWaitsToBecomeJsonCountsAsTheClientsMemory() throws Exception {
-        assertThat(watch(new byte[2 << 20])).contains(" 503 ").contains("response_heap_percent");
+        assertThat(watch(new byte[2 << 20])).contains(" 503 ").contains("unread responses");
     }
 
     private String watch(byte[] message) throws Exception {
@@ -54,11 +53,8 @@ class GatewayFailuresIT {
                 HttpMethod.POST,
                 "/v3/{+path}",
                 request -> gateway.read(request).start(new Anonymous(new ProcessRuntime())));
-        var limits =
-                ClientPortLimits.defaults()
-                        .withMemory(new ClientPortLimits.Memory(1 << 20, 1 << 20));
         return fixture.exchange(
-                fixture.port(routes, limits),
+                fixture.withMemory(1 << 20).port(routes),
                 "POST /v3/watch HTTP/1.0\r\nContent-Length: 2\r\n\r\n{}");
     }
 

@@ -13,8 +13,8 @@ import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.StreamedBody;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
-import io.balsa.server.net.limit.ClientPortLimits.Memory;
-import io.balsa.server.net.limit.Reservation;
+import io.balsa.server.service.memory.Account;
+import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.request.CallClassifier.Classification;
 import io.balsa.server.service.request.CallClassifier.Reserve;
 import io.grpc.MethodDescriptor;
@@ -72,8 +72,7 @@ class Http2Test {
     private final ChannelHandlerContext context = client.pipeline().firstContext();
     private final CallCounts calls = new CallCounts();
 
-    @SuppressWarnings("NullAway.Init") // Each test connects first.
-    private ClientConnection.Shared shared;
+    private Ledger ledger = new Ledger(100 * MIB);
 
     /// Whatever a test has left open, closing the connection releases it.
     @AfterEach
@@ -81,14 +80,7 @@ class Http2Test {
         channel.unsafe().close(channel.newPromise());
         channel.runPendingTasks();
         channel.finishAndReleaseAll();
-        var memory = shared.memory().ordinary();
-        assertThat(
-                        List.of(
-                                memory.requests(),
-                                memory.openCalls(),
-                                memory.inputs(),
-                                memory.responses()))
-                .allSatisfy(budget -> assertThat(budget.used()).isZero());
+        assertThat(Account.values()).allSatisfy(it -> assertThat(ledger.used(it)).isZero());
     }
 
     @Test
@@ -144,7 +136,7 @@ class Http2Test {
         data(1, new byte[] {0, 0, 8, 0, 0, 'x'}, false);
 
         assertThat(responses()).isEmpty();
-        assertThat(shared.memory().ordinary().requests().used()).isLessThan(5_000);
+        assertThat(ledger.used(Account.REQUESTS)).isLessThan(5_000);
     }
 
     @Test
@@ -277,25 +269,32 @@ class Http2Test {
         assertThat(responses()).containsExactly("1 grpc-status 4 END", "1 reset NO_ERROR");
     }
 
-    /// Clients that do not read may have used up everything.
+    /// Other clients may have used up everything.
     @Test
-    void alwaysAllowsASmallResponseOnEachConnection() throws Exception {
-        connect(PortFixture.echo(), 0);
-        var unread = shared.memory().responses(new Classification("", true, Reserve.NONE));
-        var taken = new ArrayList<Reservation>();
-        for (var next = unread.reservation(); next.add(1_000); next = unread.reservation()) {
-            taken.add(next);
-        }
+    void alwaysServesSmallRequestsOnEachConnection() throws Exception {
+        ledger = new Ledger(0);
+        connect(PortFixture.echo(), MIB);
 
-        for (var stream = 1; stream <= 3; stream += 2) {
-            call(stream, EchoService.FOREVER);
-            data(stream, message("x".repeat(1_000)), false);
-        }
+        request(1, "GET", "/livez", true);
+        assertThat(responses()).contains("1 status 200");
+    }
 
-        assertThat(responses())
-                .containsExactly(
-                        "1 status 200", "3 status 200", "3 grpc-status 14 END", "3 reset NO_ERROR");
-        taken.forEach(Reservation::release);
+    @Test
+    void aCallThatIsResetWhileItWaitsForMemoryGetsNone() throws Exception {
+        ledger = new Ledger(2 * MIB);
+        var owner = new Classification("", true, Reserve.NONE);
+        var taken = ledger.budget(Account.REQUESTS, owner, "another").reservation();
+        assertThat(taken.add(600_000)).isTrue();
+        connect(PortFixture.echo(), MIB);
+        call(1, EchoService.ONCE);
+        data(1, Arrays.copyOf(message("x".repeat(500_000)), 10_000), false);
+        assertThat(responses()).isEmpty();
+
+        writer.writeRstStream(context, 1, Http2Error.CANCEL.code(), context.newPromise());
+        assertThat(responses()).isEmpty();
+        taken.release();
+
+        assertThat(ledger.used(Account.REQUESTS)).isZero();
     }
 
     @Test
@@ -377,7 +376,7 @@ class Http2Test {
         writer.writeHeaders(context, 1, headers, 0, false, context.newPromise());
 
         assertThat(responses()).isEmpty();
-        assertThat(shared.memory().ordinary().requests().used()).isGreaterThan(15_000);
+        assertThat(ledger.used(Account.REQUESTS)).isGreaterThan(15_000);
     }
 
     @Test
@@ -457,10 +456,10 @@ class Http2Test {
     }
 
     private void connect(HttpHandler handler, int windowBytes) throws Exception {
-        var limits = ClientPortLimits.defaults().withMemory(new Memory(4 * MIB, 100 * MIB));
-        shared =
+        var limits = ClientPortLimits.defaults();
+        var shared =
                 ClientConnection.Shared.of(
-                        (_, _) -> new Classification("", true, Reserve.NONE), limits);
+                        (_, _) -> new Classification("", true, Reserve.NONE), limits, ledger);
         var handlers = new ClientPort.Handlers(List.of(service), handler);
         var listener = new ClientPort.Listener(channel.localAddress(), handlers, null, false);
         var services = new GrpcServices(definitions);

@@ -8,6 +8,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
+import io.balsa.server.service.memory.Ledger;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
@@ -71,7 +72,7 @@ class MalformedRequestsIT {
     /// Does not use a socket, because that would sometimes join the parts.
     private static String reply(String... parts) {
         var limits = ClientPortLimits.defaults();
-        var shared = ClientConnection.Shared.of(PortFixture.BY_ADDRESS, limits);
+        var shared = ClientConnection.Shared.of(PortFixture.BY_ADDRESS, limits, Ledger.ofHeap());
         var channel = PortFixture.embedded(PortFixture.echo(), limits, shared);
         for (var part : parts) {
             if (channel.isOpen()) {

@@ -9,14 +9,15 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
 
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
-import io.balsa.server.net.limit.ClientPortLimits.Memory;
-import io.balsa.server.net.limit.SharedBudget;
+import io.balsa.server.service.memory.Account;
+import io.balsa.server.service.memory.Ledger;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -40,7 +41,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -54,17 +54,17 @@ class MemoryLimitsIT {
 
     @RegisterExtension final PortFixture fixture = new PortFixture();
 
-    /// A quarter is kept for small requests, so five mebibytes hold three large ones.
+    /// An owner's share of ten mebibytes holds three large requests.
     @Test
     void rejectsLargeRequestsOverTheBudgetAndServesSmallOnes() throws Exception {
-        var port = port(echo(), new Memory(5 * MIB, 4 * MIB));
+        var port = port(echo(), 10 * MIB);
         var first = allButTheEnd(port);
         allButTheEnd(port);
         allButTheEnd(port);
 
-        assertThat(fixture.exchange(port, head(MIB)))
+        assertThat(fixture.exchange(port, head(MIB) + "x".repeat(MIB - 1)))
                 .startsWith("HTTP/1.1 503 ")
-                .contains("limits.request_heap_percent");
+                .contains("the requests in progress");
         assertThat(fixture.exchange(port, SMALL)).startsWith("HTTP/1.1 200 ").endsWith("small");
 
         first.close();
@@ -74,7 +74,7 @@ class MemoryLimitsIT {
     /// Each of them is small, and together they would take the last byte.
     @Test
     void servesSmallRequestsWhileManySmallOnesNeverEnd() throws Exception {
-        var port = port(echo(), new Memory(MIB, MIB));
+        var port = port(echo(), 2 * MIB);
         for (var bytes : new int[] {60_000, 6_000, 600, 1}) {
             for (var i = 0; i < 20; i++) {
                 fixture.socket(port).getOutputStream().write(head(bytes).getBytes(ISO_8859_1));
@@ -93,26 +93,24 @@ class MemoryLimitsIT {
     /// Headers that have arrived stay in memory until the last one comes.
     @Test
     void countsHeadsThatNeverEnd() throws Exception {
-        var port = port(echo(), new Memory(MIB, MIB));
+        var port = port(echo(), 2 * MIB);
         var start = "GET / HTTP/1.1\r\nHost: x\r\nX: " + "x".repeat(15_000) + "\r\n";
         for (var i = 0; i < 80; i++) {
             fixture.socket(port).getOutputStream().write(start.getBytes(ISO_8859_1));
         }
 
-        assertThat(fixture.exchange(port, start))
-                .startsWith("HTTP/1.1 503 ")
-                .contains("limits.request_heap_percent");
+        fixture.awaitShortage();
         assertThat(fixture.exchange(port, SMALL)).startsWith("HTTP/1.1 200 ");
     }
 
     @Test
     void countsBodiesInChunksAsTheyCome() throws Exception {
-        var port = port(echo(), new Memory(MIB, MIB));
+        var port = port(echo(), 2 * MIB);
         var start = "POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n";
 
         var reply = fixture.exchange(port, start + "d0000\r\n" + "x".repeat(0xd0000));
 
-        assertThat(reply).startsWith("HTTP/1.1 503 ").contains("limits.request_heap_percent");
+        assertThat(reply).startsWith("HTTP/1.1 503 ").contains("the requests in progress");
     }
 
     @Test
@@ -123,7 +121,7 @@ class MemoryLimitsIT {
                     return completedStage(
                             HttpResponse.of(200, "text/plain", ByteBuffer.allocate(bytes)));
                 };
-        var port = port(handler, new Memory(4 * MIB, 64 * MIB));
+        var port = port(handler, 64 * MIB);
         var large = "GET /large HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
         var idle = fixture.socket(port);
         idle.getOutputStream().write(large.getBytes(ISO_8859_1));
@@ -131,7 +129,7 @@ class MemoryLimitsIT {
 
         assertThat(fixture.exchange(port, large))
                 .startsWith("HTTP/1.1 503 ")
-                .contains("limits.response_heap_percent");
+                .contains("the unread responses");
         assertThat(fixture.exchange(port, SMALL)).startsWith("HTTP/1.1 200 ");
 
         idle.getInputStream().readAllBytes();
@@ -147,15 +145,15 @@ class MemoryLimitsIT {
                         request.target().path().equals("/first")
                                 ? first
                                 : completedStage(HttpResponse.text(200, ""));
-        var limits = ClientPortLimits.defaults().withMemory(new Memory(MIB, MIB));
-        var shared = ClientConnection.Shared.of(PortFixture.BY_ADDRESS, limits);
-        var memory = shared.memory().ordinary();
+        var limits = ClientPortLimits.defaults();
+        var ledger = new Ledger(2 * MIB);
+        var shared = ClientConnection.Shared.of(PortFixture.BY_ADDRESS, limits, ledger);
         var channel = PortFixture.embedded(handler, limits, shared);
         var ahead = "GET /next HTTP/1.1\r\nHost: x\r\n\r\n".repeat(3_000);
 
         channel.writeInbound(
                 Unpooled.copiedBuffer("GET /first HTTP/1.1\r\nHost: x\r\n\r\n" + ahead, UTF_8));
-        assertThat(memory.requests().used()).isBetween(MIB / 2L, (long) MIB);
+        assertThat(ledger.used(Account.REQUESTS)).isBetween(MIB / 2L, (long) MIB);
         first.complete(HttpResponse.text(200, "first"));
         for (var i = 0; i < 3_000; i++) {
             channel.advanceTimeBy(4, TimeUnit.MILLISECONDS);
@@ -163,26 +161,7 @@ class MemoryLimitsIT {
         }
 
         assertThat(replies(channel)).startsWith("HTTP/1.1 200 ").contains("HTTP/1.1 503 ");
-        assertThat(memory.requests().used()).isZero();
-    }
-
-    @Test
-    void aMessageThatDoesNotFitKeepsNoOtherOut() throws Exception {
-        var budget = new SharedBudget(MIB).of("owner", true);
-        var isDone = new AtomicBoolean();
-        var greedy =
-                Thread.startVirtualThread(() -> {
-                    while (!isDone.get()) {
-                        assertThat(budget.reservation().add(MIB)).isFalse();
-                    }
-                });
-        for (var i = 0; i < 200_000; i++) {
-            var small = budget.reservation();
-            assertThat(small.add(1)).isTrue();
-            small.release();
-        }
-        isDone.set(true);
-        greedy.join();
+        assertThat(ledger.used(Account.REQUESTS)).isZero();
     }
 
     private static String replies(EmbeddedChannel channel) {
@@ -196,62 +175,102 @@ class MemoryLimitsIT {
 
     @Test
     void countsCompressedMessagesAsLargeAsTheyAre() throws Exception {
-        var channel = fixture.grpc(port(echo(), new Memory(MIB, 4 * MIB)));
+        var channel = fixture.grpc(port(echo(), 2 * MIB));
         var packed = CallOptions.DEFAULT.withCompression("gzip");
         var text = "x".repeat(MIB - 1);
 
         assertThatThrownBy(() ->
                         ClientCalls.blockingUnaryCall(channel, EchoService.ONCE, packed, text))
                 .hasMessageStartingWith("RESOURCE_EXHAUSTED")
-                .hasMessageContaining("limits.request_heap_percent");
+                .hasMessageContaining("the requests in progress");
         assertThat(EchoService.say(channel, "small")).isEqualTo("small");
     }
 
-    /// Four mebibytes of a connection hold two large requests, a quarter being kept for small ones.
+    /// A connection's share of eight mebibytes holds two large requests.
     @Test
     void keepsTheReservationOfACancelledCallUntilItsServiceIsDone() throws Exception {
         var turn = new CompletableFuture<Void>();
-        var limits = ClientPortLimits.defaults().withMemory(new Memory(5 * MIB, 4 * MIB));
-        var port = fixture.port(new EchoService(turn), echo(), limits);
-        var channel = fixture.grpc(port);
+        var channel = fixture.grpc(port(new EchoService(turn), 8 * MIB));
         var text = "x".repeat(MIB);
         var calls = say(channel, text, 2);
         await("the service has them", () -> turn.getNumberOfDependents() == 2);
+
         calls.forEach(call -> call.cancel(true));
         await("the port knows", () -> fixture.calls.cancelled() == 2);
+        var next = say(channel, text, 1).getFirst();
 
-        assertThatThrownBy(() -> EchoService.say(channel, text))
-                .hasMessageStartingWith("RESOURCE_EXHAUSTED")
-                .hasMessageContaining("limits.request_heap_percent");
-
+        fixture.awaitShortage();
+        assertThat(turn.getNumberOfDependents()).isEqualTo(2);
         turn.complete(null);
-        awaitCapacity(port);
+        assertThat(next.get(60, TimeUnit.SECONDS)).isEqualTo(text);
     }
 
-    /// A quarter of 32 mebibytes, of which a quarter is kept for small ones.
+    /// A connection's share of 64 mebibytes holds twenty large requests.
     @Test
-    void leavesCapacityForOthersWhenOneConnectionCallsForMuch() throws Exception {
+    void slowsABurstOfLargeRequestsAndMeanwhileServesOthers() throws Exception {
         var turn = new CompletableFuture<Void>();
-        var limits = ClientPortLimits.defaults().withMemory(new Memory(32 * MIB, 32 * MIB));
-        var port = fixture.port(new EchoService(turn), echo(), limits);
+        var port = port(new EchoService(turn), 64 * MIB);
         var greedy = fixture.grpc(port);
         var text = "x".repeat(MIB);
-        say(greedy, text, 5);
-        await("the service has them", () -> turn.getNumberOfDependents() == 5);
+        var calls = new ArrayList<>(say(greedy, text, 32));
+        await("the service has some", () -> turn.getNumberOfDependents() == 20);
+        fixture.awaitShortage();
 
-        assertThatThrownBy(() -> EchoService.say(greedy, text))
-                .hasMessageStartingWith("RESOURCE_EXHAUSTED")
-                .hasMessageContaining("limits.request_heap_percent");
-        say(fixture.grpc(port), text, 5);
-        await("the service has those of others", () -> turn.getNumberOfDependents() == 10);
+        calls.addAll(say(greedy, "small", 1));
+        calls.addAll(say(fixture.grpc(port), text, 1));
+        await("the service has the others", () -> turn.getNumberOfDependents() == 22);
+
+        turn.complete(null);
+        assertThat(Futures.allAsList(calls).get(60, TimeUnit.SECONDS)).hasSize(34);
+    }
+
+    /// Other clients may have used up everything.
+    @Test
+    void alwaysServesSmallRequestsOnEachConnection() throws Exception {
+        var port = port(echo(), 0);
+
+        assertThat(fixture.exchange(port, SMALL)).startsWith("HTTP/1.1 200 ");
+        assertThat(EchoService.say(fixture.grpc(port), "small")).isEqualTo("small");
+    }
+
+    @Test
+    void rejectsARequestThatCanNeverFitAtOnce() throws Exception {
+        var channel = fixture.grpc(port(echo(), 2 * MIB));
+
+        assertThatThrownBy(() -> EchoService.say(channel, "x".repeat(MIB)))
+                .hasMessageStartingWith("RESOURCE_EXHAUSTED");
+    }
+
+    @Test
+    void aConnectionMayHaveAsManyStreamsAsFitTheMemory() throws Exception {
+        var service = new EchoService();
+        var channel = fixture.grpc(port(service, 64 * MIB));
+
+        for (var i = 0; i < 5_000; i++) {
+            var call = channel.newCall(EchoService.NEVER, CallOptions.DEFAULT);
+            var _ = ClientCalls.futureUnaryCall(call, "");
+        }
+
+        await("all wait", () -> service.forgotten.get() == 5_000);
+        assertThat(EchoService.say(channel, "small")).isEqualTo("small");
+    }
+
+    @Test
+    void anAnnouncedBodyTakesNoMemory() {
+        var limits = ClientPortLimits.defaults();
+        var shared = ClientConnection.Shared.of(PortFixture.BY_ADDRESS, limits, fixture.ledger);
+        var channel = PortFixture.embedded(echo(), limits, shared);
+
+        channel.writeInbound(Unpooled.copiedBuffer(head(MIB) + "x", UTF_8));
+
+        assertThat(fixture.ledger.used(Account.REQUESTS)).isBetween(1L, 2_000L);
     }
 
     /// Each message is tiny, and waits in a buffer of its own.
     @Test
     void endsAStreamWhoseClientReadsNoneOfManySmallResponses() throws Exception {
         var service = new EchoService();
-        var limits = ClientPortLimits.defaults().withMemory(new Memory(MIB, MIB));
-        var channel = fixture.grpc(fixture.port(service, echo(), limits), 1);
+        var channel = fixture.grpc(port(service, MIB), 1);
         var call = channel.newCall(EchoService.FOREVER, CallOptions.DEFAULT);
         var replies = new AtomicInteger();
         var end = new CompletableFuture<Status>();
@@ -278,7 +297,7 @@ class MemoryLimitsIT {
 
         assertThat(end.get(60, TimeUnit.SECONDS))
                 .asString()
-                .contains("UNAVAILABLE", "limits.response_heap_percent");
+                .contains("UNAVAILABLE", "the unread responses");
         assertThat(replies).hasValueLessThan(1_600);
     }
 
@@ -300,7 +319,7 @@ class MemoryLimitsIT {
     /// Ten times the budget.
     @Test
     void aStreamMaySendWithoutEndOneMessageAfterTheOther() throws Exception {
-        var channel = fixture.grpc(port(echo(), new Memory(MIB, 4 * MIB)));
+        var channel = fixture.grpc(port(echo(), 2 * MIB));
         var replies = new LinkedBlockingQueue<String>();
         var end = new CompletableFuture<Void>();
         var stream =
@@ -336,8 +355,7 @@ class MemoryLimitsIT {
     @Test
     void keepsOnlyWhatTheServicesOfWaitingCallsNeed() throws Exception {
         var service = new EchoService();
-        var limits = ClientPortLimits.defaults().withMemory(new Memory(4 * MIB, 4 * MIB));
-        var channel = fixture.grpc(fixture.port(service, echo(), limits));
+        var channel = fixture.grpc(port(service, 8 * MIB));
         var text = "x".repeat(MIB / 4);
         for (var i = 1; i <= 64; i++) {
             var call = channel.newCall(EchoService.NEVER, CallOptions.DEFAULT);
@@ -349,23 +367,21 @@ class MemoryLimitsIT {
         assertThat(EchoService.say(channel, text)).isEqualTo(text);
     }
 
-    /// Half of the memory fits 128 of them. A connection may have 32, and an owner 109.
+    /// Half of the memory fits 128 of them, and a connection may have 94.
     @Test
     void servesShortCallsWhileThereAreTooManyThatStayOpen() throws Exception {
-        var port = port(echo(), new Memory(MIB, MIB));
-        for (var client = 0; client < 5; client++) {
-            var channel = fixture.grpc(port);
-            var calls = new ArrayList<ListenableFuture<String>>();
-            for (var i = 0; i < 40; i++) {
-                var call = channel.newCall(EchoService.NEVER, CallOptions.DEFAULT);
-                calls.add(ClientCalls.futureUnaryCall(call, ""));
-            }
+        var port = port(echo(), MIB);
+        var channel = fixture.grpc(port);
+        var calls = new ArrayList<ListenableFuture<String>>();
 
-            assertThat(EchoService.say(channel, "small")).isEqualTo("small");
-            var rejected = 40 - Math.clamp(109 - 32L * client, 0, 32);
-            await("too many were rejected", () -> done(calls) >= rejected);
-            assertThat(done(calls)).isEqualTo(rejected);
+        for (var i = 0; i < 200; i++) {
+            var call = channel.newCall(EchoService.NEVER, CallOptions.DEFAULT);
+            calls.add(ClientCalls.futureUnaryCall(call, ""));
         }
+
+        await("too many were rejected", () -> done(calls) >= 200 - 94);
+        assertThat(EchoService.say(channel, "small")).isEqualTo("small");
+        assertThat(done(calls)).isEqualTo(200 - 94);
         assertThat(fixture.exchange(port, SMALL)).startsWith("HTTP/1.1 200 ");
     }
 
@@ -385,7 +401,7 @@ class MemoryLimitsIT {
                     waiting.incrementAndGet();
                     return new CompletableFuture<>();
                 };
-        var port = port(handler, new Memory(MIB, MIB));
+        var port = port(handler, 2 * MIB);
         for (var i = 1; i <= 20; i++) {
             var request = head(MIB / 4) + "x".repeat(MIB / 4);
             fixture.socket(port).getOutputStream().write(request.getBytes(ISO_8859_1));
@@ -396,13 +412,11 @@ class MemoryLimitsIT {
         assertThat(fixture.exchange(port, SMALL)).startsWith("HTTP/1.1 200 ");
     }
 
-    /// After `100 Continue`, the whole body is reserved.
     private Socket allButTheEnd(ClientPort port) throws IOException {
+        var before = fixture.ledger.used(Account.REQUESTS);
         var socket = fixture.socket(port);
-        var expectContinue = head(MIB).replace("\r\n\r\n", "\r\nExpect: 100-continue\r\n\r\n");
-        socket.getOutputStream().write(expectContinue.getBytes(ISO_8859_1));
-        assertThat(socket.getInputStream().read()).isEqualTo('H');
-        socket.getOutputStream().write("x".repeat(MIB - 1).getBytes(ISO_8859_1));
+        socket.getOutputStream().write((head(MIB) + "x".repeat(MIB - 1)).getBytes(ISO_8859_1));
+        await("it has arrived", () -> fixture.ledger.used(Account.REQUESTS) > before + MIB);
         return socket;
     }
 
@@ -419,7 +433,11 @@ class MemoryLimitsIT {
         return "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: %d\r\n\r\n".formatted(bodyBytes);
     }
 
-    private ClientPort port(HttpHandler handler, Memory memory) throws IOException {
-        return fixture.port(handler, ClientPortLimits.defaults().withMemory(memory));
+    private ClientPort port(HttpHandler handler, long bytes) throws IOException {
+        return fixture.withMemory(bytes).port(handler);
+    }
+
+    private ClientPort port(EchoService service, long bytes) throws IOException {
+        return fixture.withMemory(bytes).port(service, echo(), ClientPortLimits.defaults());
     }
 }

@@ -9,6 +9,8 @@ import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
+import io.balsa.server.service.memory.Account;
+import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.request.CallClassifier;
 import io.balsa.server.service.request.CallClassifier.Classification;
 import io.balsa.server.service.request.CallClassifier.Reserve;
@@ -33,18 +35,18 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// A client port on any free port, with clients that are closed when the test ends.
 final class PortFixture implements AfterEachCallback {
     private static final int SOCKET_MILLIS_MAX = 60_000;
 
     /// The token is the owner, and clients without one are untrusted. Endpoints that end in `Renew`
-    /// or `Probe` use the reserves.
+    /// are renewals.
     static final CallClassifier BY_TOKEN =
             (endpoint, credentials) -> {
                 var token = credentials.token();
-                var other = endpoint.endsWith("Probe") ? Reserve.PROBE : Reserve.NONE;
-                var reserve = endpoint.endsWith("Renew") ? Reserve.RENEWAL : other;
+                var reserve = endpoint.endsWith("Renew") ? Reserve.RENEWAL : Reserve.NONE;
                 return new Classification(token == null ? "" : token, token != null, reserve);
             };
 
@@ -61,7 +63,24 @@ final class PortFixture implements AfterEachCallback {
     /// The calls of all its ports.
     final CallCounts calls = new CallCounts();
 
+    Ledger ledger = Ledger.ofHeap();
+
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
+
+    /// Gives the ports that follow this much memory.
+    PortFixture withMemory(long bytes) {
+        ledger = new Ledger(bytes);
+        return this;
+    }
+
+    /// Waits until some client has not got the memory that it wanted.
+    void awaitShortage() {
+        MemoryLimitsIT.await("memory is short", this::hasHadShortage);
+    }
+
+    boolean hasHadShortage() {
+        return Stream.of(Account.values()).anyMatch(account -> ledger.shortages(account) > 0);
+    }
 
     ClientPort port(HttpHandler handler) throws IOException {
         return port(handler, ClientPortLimits.defaults());
@@ -74,14 +93,14 @@ final class PortFixture implements AfterEachCallback {
     ClientPort port(EchoService service, HttpHandler handler, ClientPortLimits limits)
             throws IOException {
         var handlers = new ClientPort.Handlers(List.of(service), handler);
-        return listen(new ClientPort(limits, BY_ADDRESS, calls), handlers, null);
+        return listen(new ClientPort(limits, ledger, BY_ADDRESS, calls), handlers, null);
     }
 
     /// A port that takes the owner from the token.
     ClientPort portByToken(BindableService service, HttpHandler handler, ClientPortLimits limits)
             throws IOException {
         var handlers = new ClientPort.Handlers(List.of(service), handler);
-        return listen(new ClientPort(limits, BY_TOKEN, calls), handlers, null);
+        return listen(new ClientPort(limits, ledger, BY_TOKEN, calls), handlers, null);
     }
 
     /// Adds a listener on any free port.

@@ -150,7 +150,6 @@ class SlowClientsIT {
                         defaults.httpHeadBytesMax(),
                         defaults.httpBodyBytesMax(),
                         defaults.grpcMessageBytesMax(),
-                        defaults.memory(),
                         new Timeouts(LONG, LONG, LONG, LONG),
                         new ClientPortLimits.KeepAlive(5 * TENTH, 5 * TENTH));
         var port = fixture.port(echo(), limits);

@@ -13,7 +13,6 @@ import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.StreamedBody;
 import io.balsa.server.net.limit.ClientPortLimits;
-import io.balsa.server.net.limit.ClientPortLimits.Memory;
 import io.balsa.server.net.limit.ClientPortLimits.Timeouts;
 
 import org.junit.jupiter.api.Test;
@@ -116,15 +115,14 @@ class StreamedResponsesIT {
 
     @Test
     void rejectsPartsForWhichThereIsNoMemory() throws Exception {
-        var memory = new Memory(1 << 20, 1 << 20);
         var port =
-                fixture.port(
-                        streaming(output -> {
-                            var isSent = output.write(ByteBuffer.allocate(2 << 20));
-                            output.write(text("sent: " + isSent));
-                            output.end();
-                        }),
-                        ClientPortLimits.defaults().withMemory(memory));
+                fixture.withMemory(1 << 20)
+                        .port(
+                                streaming(output -> {
+                                    var isSent = output.write(ByteBuffer.allocate(2 << 20));
+                                    output.write(text("sent: " + isSent));
+                                    output.end();
+                                }));
 
         assertThat(fixture.exchange(port, "GET / HTTP/1.0\r\n\r\n"))
                 .endsWith("\r\n\r\nsent: false");

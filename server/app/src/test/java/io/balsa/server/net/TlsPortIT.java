@@ -10,6 +10,7 @@ import io.balsa.raft.testkit.certificate.TestAuthority;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.limit.ClientPortLimits;
+import io.balsa.server.service.memory.Ledger;
 import io.balsa.tls.Credentials;
 import io.balsa.tls.TlsFiles;
 import io.balsa.tls.netty.NettyTls;
@@ -186,7 +187,11 @@ class TlsPortIT {
         var tls = NettyTls.forServer(credentials(server), demand, ClientPort.PROTOCOLS);
         var services = List.of(new EchoService());
         var port =
-                new ClientPort(ClientPortLimits.defaults(), PortFixture.BY_ADDRESS, fixture.calls);
+                new ClientPort(
+                        ClientPortLimits.defaults(),
+                        Ledger.ofHeap(),
+                        PortFixture.BY_ADDRESS,
+                        fixture.calls);
         return fixture.listen(port, new ClientPort.Handlers(services, handler), tls);
     }
 

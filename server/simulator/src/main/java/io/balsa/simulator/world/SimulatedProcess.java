@@ -2,8 +2,10 @@ package io.balsa.simulator.world;
 
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.testkit.world.SimulatedRuntime;
+import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.runtime.ServiceRuntime;
+import io.micrometer.core.instrument.Timer;
 
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -20,6 +22,7 @@ public final class SimulatedProcess implements ServiceRuntime, Scheduler {
     private static final Cpus CPUS = new TwoIdleCpus();
 
     private final World world;
+    private final Ledger memory = new Ledger(1 << 28);
     private final Host host;
     private final SimulatedRuntime process;
     private final SplittableRandom delays;
@@ -121,6 +124,11 @@ public final class SimulatedProcess implements ServiceRuntime, Scheduler {
     @Override
     public <T> T await(CompletableFuture<T> future) {
         return world.coroutines().await(future, this::soon);
+    }
+
+    @Override
+    public Ledger memory() {
+        return memory;
     }
 
     @Override

@@ -44,9 +44,8 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody, 
     /// Clients retry a stream after `UNAVAILABLE`, but give up after other failures.
     private static final Status NO_MEMORY =
             Status.UNAVAILABLE.withDescription(
-                    "unread responses have exhausted their memory budget"
-                            + " (limits.response_heap_percent): retry later, or use another"
-                            + " member");
+                    "the unread responses of this client exceed its share of the member's memory:"
+                            + " retry later, or use another member");
 
     private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
 

@@ -1,7 +1,11 @@
 package io.balsa.server.net.grpc;
 
-import io.balsa.server.net.limit.MemoryBudget;
-import io.balsa.server.net.limit.Reservation;
+import static java.util.Objects.requireNonNullElseGet;
+
+import io.balsa.server.net.limit.ClientConnection;
+import io.balsa.server.service.memory.Account;
+import io.balsa.server.service.memory.MemoryBudget;
+import io.balsa.server.service.memory.Reservation;
 import io.balsa.server.service.request.CallClassifier.Classification;
 import io.balsa.server.service.request.RequestMemory;
 
@@ -18,10 +22,11 @@ final class CallMemory {
     /// The approximate memory of each message to the client, in addition to its bytes.
     private static final int MESSAGE_BYTES = 700;
 
-    private final GrpcConnection connection;
+    private final ClientConnection client;
     private final Classification owner;
     private final boolean isStream;
     private final long callBytes;
+    private final boolean isAdmitted;
     private final Reservation request;
     private final Reservation responses;
 
@@ -33,19 +38,21 @@ final class CallMemory {
     private boolean isReleased;
 
     /// @param isStream whether the client may send several messages
-    CallMemory(
-            GrpcConnection connection, Classification owner, boolean isStream, long headerBytes) {
+    CallMemory(ClientConnection client, Classification owner, boolean isStream, long headerBytes) {
         this.callBytes = CALL_BYTES + Math.max(0, headerBytes - USUAL_HEADER_BYTES);
-        this.connection = connection;
+        this.client = client;
         this.owner = owner;
         this.isStream = isStream;
-        this.request = connection.requests(owner).reservation();
         this.responses = responseBudget().reservation();
+        var requests = client.budget(Account.REQUESTS, owner);
+        var first = client.reserve(requests, isStream ? 0 : callBytes);
+        this.request = requireNonNullElseGet(first, requests::reservation);
+        this.isAdmitted = first != null && (!isStream || stayOpen(0));
     }
 
-    /// Reserves the memory of the call itself, and returns whether that succeeded.
-    boolean admit() {
-        return isStream ? stayOpen(0) : request.add(callBytes);
+    /// Whether there was memory for the call itself.
+    boolean isAdmitted() {
+        return isAdmitted;
     }
 
     /// For the client's messages.
@@ -54,7 +61,7 @@ final class CallMemory {
     }
 
     MemoryBudget responseBudget() {
-        return connection.responses(owner);
+        return client.budget(Account.RESPONSES, owner);
     }
 
     /// See [RequestMemory#stayOpen].
@@ -62,7 +69,7 @@ final class CallMemory {
         if (isReleased) {
             return true;
         }
-        open = open == null ? connection.openCalls(owner).reservation() : open;
+        open = open == null ? client.budget(Account.STREAMS, owner).reservation() : open;
         if (!open.resize(callBytes + bytes)) {
             return false;
         }
@@ -81,8 +88,8 @@ final class CallMemory {
         if (responses.add(total)) {
             return () -> responses.shrink(total);
         }
-        var fallback = connection.fallbackResponses().reservation();
-        return fallback.add(MESSAGE_BYTES + bytes) ? fallback::release : null;
+        var own = client.allowance().reservation();
+        return own.add(MESSAGE_BYTES + bytes) ? own::release : null;
     }
 
     /// The bytes of the responses that wait in the shared budget.

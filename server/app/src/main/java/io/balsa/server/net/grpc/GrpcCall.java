@@ -8,10 +8,12 @@ import com.google.protobuf.MessageLite;
 
 import io.balsa.server.config.Listener;
 import io.balsa.server.net.http2.Http2Exchange;
+import io.balsa.server.net.http2.Http2Handler;
 import io.balsa.server.net.http2.Http2Output;
 import io.balsa.server.net.http2.Http2Output.Data;
 import io.balsa.server.net.large.GrpcEncoding;
-import io.balsa.server.net.limit.Reservation;
+import io.balsa.server.service.memory.Account;
+import io.balsa.server.service.memory.Reservation;
 import io.balsa.server.service.request.CallClassifier.Classification;
 import io.balsa.server.service.request.RequestMemory;
 import io.grpc.Attributes;
@@ -86,6 +88,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
     private @Nullable Listener<Q> listener;
 
     private long wantedMessages;
+    private int windowBytes = Http2Handler.STREAM_WINDOW_BYTES;
     private boolean isDelivering;
     private boolean isDeliveryDue;
     private long arrivingSinceNanos = beganNanos;
@@ -98,7 +101,8 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
     private volatile @Nullable Status status;
     private volatile boolean isCancelled;
 
-    /// What has arrived before the service wanted it. Flow control limits it to one window.
+    /// What has arrived before the service wanted it, or before there was memory for its message.
+    /// Flow control limits it to one window.
     private record Backlog(ByteBuf bytes, Reservation memory) {}
 
     GrpcCall(
@@ -113,10 +117,16 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
         this.method = method;
         this.owner = connection.classify(method, metadata);
         this.memory =
-                new CallMemory(connection, owner, isClientStream(), Http2Output.bytes(headers));
+                new CallMemory(
+                        connection.client(), owner, isClientStream(), Http2Output.bytes(headers));
         var name = method.getFullMethodName();
         this.deframer =
-                new GrpcDeframer(connection, name, GrpcHeaders.encoding(headers), memory.request());
+                new GrpcDeframer(
+                        connection,
+                        name,
+                        GrpcHeaders.encoding(headers),
+                        memory.request(),
+                        owner.isTrusted() ? this::onMessageReserved : null);
         this.counts = connection.counts().onStart(method, metadata);
         this.timeoutNanos = GrpcHeaders.timeoutNanos(headers);
         var own = connection.context().withValue(GrpcCalls.MEMORY, this);
@@ -124,7 +134,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
     }
 
     void start(ServerCallHandler<Q, A> handler, Metadata headers) {
-        if (!memory.admit()) {
+        if (!memory.isAdmitted()) {
             fail(isClientStream() ? connection.openCallsFull() : connection.requestsFull());
             return;
         }
@@ -161,7 +171,9 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
     private void keep(ByteBuf data) {
         if (backlog == null) {
             var bytes = Unpooled.buffer(data.readableBytes());
-            backlog = new Backlog(bytes, connection.backlogs(owner).reservation());
+            backlog =
+                    new Backlog(
+                            bytes, connection.client().budget(Account.INPUT, owner).reservation());
         }
         if (!backlog.memory.resize(backlog.bytes.writeBytes(data).capacity())) {
             fail(connection.requestsFull());
@@ -212,7 +224,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
     private void deliver(ByteBuf data) {
         isDelivering = true;
         try {
-            for (var count = 0; wantedMessages > 0 && data.isReadable() && !hasEnded(); count++) {
+            for (var count = 0; isWanted() && data.isReadable(); count++) {
                 if (isClientStream()
                         && (count == MESSAGES_PER_TURN || connection.throttle().isPaused())) {
                     deliverLater();
@@ -230,6 +242,21 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
             fail(rejected.getStatus());
         } finally {
             isDelivering = false;
+        }
+    }
+
+    private boolean isWanted() {
+        return wantedMessages > 0 && !deframer.isWaiting() && !hasEnded();
+    }
+
+    /// A large message has got its memory, so the client may send all of it.
+    private void onMessageReserved(int bytes) {
+        if (bytes > windowBytes) {
+            output.widenInput(stream, bytes - windowBytes);
+            windowBytes = bytes;
+        }
+        if (!isDelivering) {
+            deliverBacklog();
         }
     }
 
@@ -285,9 +312,11 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
         var requestTimeoutNanos = connection.limits().timeouts().requestTimeoutNanos();
         if (isArriving() && nowNanos - arrivingSinceNanos >= requestTimeoutNanos) {
             fail(
-                    Status.DEADLINE_EXCEEDED.withDescription(
-                            "the request did not arrive completely within"
-                                    + " limits.request_timeout_ms"));
+                    deframer.isWaiting()
+                            ? connection.requestsFull()
+                            : Status.DEADLINE_EXCEEDED.withDescription(
+                                    "the request did not arrive completely within"
+                                            + " limits.request_timeout_ms"));
         } else if (nowNanos - beganNanos >= timeoutNanos) {
             fail(Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded"));
         }

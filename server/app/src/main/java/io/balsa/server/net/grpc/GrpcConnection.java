@@ -4,11 +4,8 @@ import io.balsa.server.net.http2.Http2Exchange;
 import io.balsa.server.net.http2.Http2Output;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
-import io.balsa.server.net.limit.FixedBudget;
-import io.balsa.server.net.limit.MemoryBudget;
 import io.balsa.server.net.limit.ReadThrottle;
 import io.balsa.server.service.request.CallClassifier.Classification;
-import io.balsa.server.service.request.CallClassifier.Reserve;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Grpc;
@@ -27,14 +24,6 @@ import org.jspecify.annotations.Nullable;
 /// A stream that does not become an admitted, trusted call is a penalty for the connection's
 /// throttle. Confined to the connection's event loop, except for the budgets.
 public final class GrpcConnection {
-    /// One connection may use a quarter of the memory for ordinary requests and open calls. That
-    /// protects other clients of the same owner.
-    private static final int SHARE = 4;
-
-    /// An unauthenticated client needs few streams, and each must be cancelled when its connection
-    /// closes.
-    private static final int UNTRUSTED_OPEN_BYTES_MAX = 256 << 10;
-
     private final GrpcServices services;
     private final Http2Output output;
     private final ClientConnection client;
@@ -42,9 +31,6 @@ public final class GrpcConnection {
     private final CallCounts counts;
     private final Context context;
     private final Attributes attributes;
-    private final MemoryBudget requests;
-    private final MemoryBudget openCalls;
-    private final MemoryBudget untrustedOpenCalls = new FixedBudget(UNTRUSTED_OPEN_BYTES_MAX);
 
     public GrpcConnection(
             GrpcServices services, Http2Output output, ClientConnection client, CallCounts counts) {
@@ -63,11 +49,6 @@ public final class GrpcConnection {
             known.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session);
         }
         this.attributes = known.build();
-        var budgets = client.memory().ordinary();
-        // Even a small heap must fit two messages of the maximum size.
-        var share = budgets.requests().bytesMax() / SHARE;
-        this.requests = new FixedBudget(Math.max(share, 2L * limits.grpcMessageBytesMax()));
-        this.openCalls = new FixedBudget(budgets.openCalls().bytesMax() / SHARE);
     }
 
     /// Starts a call. Returns null if it was rejected for its headers.
@@ -129,33 +110,8 @@ public final class GrpcConnection {
         return client.throttle();
     }
 
-    /// The memory for the requests of a call.
-    MemoryBudget requests(Classification call) {
-        var share = client.memory().requests(call);
-        return call.reserve() == Reserve.NONE ? requests.and(share) : share;
-    }
-
-    /// The memory for a call that stays open.
-    MemoryBudget openCalls(Classification call) {
-        var share = client.memory().openCalls(call);
-        if (!call.isTrusted()) {
-            return untrustedOpenCalls.and(share);
-        }
-        return call.reserve() == Reserve.NONE ? openCalls.and(share) : share;
-    }
-
-    /// The memory for what has arrived before a call's service wants it.
-    MemoryBudget backlogs(Classification call) {
-        return client.memory().inputs(call);
-    }
-
-    MemoryBudget responses(Classification call) {
-        return client.memory().responses(call);
-    }
-
-    /// The budget for responses when the shared one is exhausted.
-    MemoryBudget fallbackResponses() {
-        return client.fallbackResponses();
+    ClientConnection client() {
+        return client;
     }
 
     Status openCallsFull() {

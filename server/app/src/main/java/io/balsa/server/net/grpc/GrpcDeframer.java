@@ -1,7 +1,7 @@
 package io.balsa.server.net.grpc;
 
 import io.balsa.server.net.large.GrpcEncoding;
-import io.balsa.server.net.limit.Reservation;
+import io.balsa.server.service.memory.Reservation;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.netty.buffer.ByteBuf;
@@ -12,18 +12,24 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.zip.GZIPInputStream;
 
 /// Assembles the length-prefixed messages of one call from the parts in which they arrive, and
 /// inflates those that are compressed. Confined to the event loop.
 ///
 /// It copies each part at once, so it never pins a buffer that is larger than the part. A message
-/// takes memory as its bytes arrive, not when its length is announced.
+/// takes memory as its bytes arrive, not when its length is announced. But once a trusted client
+/// has sent a good part of a message, it gets the memory for all of it, or waits until it can.
+/// Messages that each held a part while they waited would wait for each other.
 final class GrpcDeframer {
     private static final int PREFIX_BYTES = GrpcEncoding.PREFIX_BYTES;
 
     /// A message's array is at most this many times what has arrived.
-    private static final int GROWTH = 8;
+    private static final int GROWTH = 2;
+
+    /// Half a frame of the usual size.
+    private static final int GOOD_PART_BYTES = 8 << 10;
 
     /// Inflating this many bytes costs about as much as rejecting a call.
     private static final int INFLATED_BYTES_PER_PENALTY = 8 << 10;
@@ -41,6 +47,7 @@ final class GrpcDeframer {
     private final String method;
     private final String encoding;
     private final Reservation memory;
+    private final @Nullable IntConsumer onReserved;
     private final int messageBytesMax;
 
     /// The flag for compression, and the length in the lower 32 bits.
@@ -49,13 +56,22 @@ final class GrpcDeframer {
     private int prefixBytes;
     private byte[] message = EMPTY;
     private int messageBytes;
+    private boolean isWaiting;
 
     /// @param memory is charged for the messages; the caller releases it
-    GrpcDeframer(GrpcConnection connection, String method, String encoding, Reservation memory) {
+    /// @param onReserved gets the length of a message once all of it has memory; null for a client
+    ///   that is not trusted
+    GrpcDeframer(
+            GrpcConnection connection,
+            String method,
+            String encoding,
+            Reservation memory,
+            @Nullable IntConsumer onReserved) {
         this.connection = connection;
         this.method = method;
         this.encoding = encoding;
         this.memory = memory;
+        this.onReserved = onReserved;
         var bytesMax = connection.limits().grpcMessageBytesMax();
         this.messageBytesMax =
                 method.startsWith("grpc.health.") || method.startsWith("grpc.reflection.")
@@ -68,9 +84,14 @@ final class GrpcDeframer {
         return prefixBytes > 0;
     }
 
+    /// Whether it reads nothing until a message has got its memory.
+    boolean isWaiting() {
+        return isWaiting;
+    }
+
     /// Reads up to the end of a message.
     ///
-    /// @return the message, or null if `part` has ended before it
+    /// @return the message, or null if `part` has ended before it or it has begun to wait
     /// @throws StatusException if the message is malformed or exceeds a limit
     byte @Nullable [] read(ByteBuf part) throws StatusException {
         for (; prefixBytes < PREFIX_BYTES && part.isReadable(); prefixBytes++) {
@@ -84,10 +105,35 @@ final class GrpcDeframer {
             throw tooLarge();
         }
         var count = (int) Math.min(part.readableBytes(), length - messageBytes);
+        if (onReserved != null
+                && messageBytes + count >= GOOD_PART_BYTES
+                && message.length < length) {
+            reserveWhole((int) length, onReserved);
+        }
+        if (isWaiting) {
+            return null;
+        }
         message = grown(message, messageBytes + count, length);
         part.readBytes(message, messageBytes, count);
         messageBytes += count;
         return messageBytes == length ? complete() : null;
+    }
+
+    private void reserveWhole(int length, IntConsumer next) throws StatusException {
+        Runnable allocation =
+                () -> {
+                    isWaiting = false;
+                    message = Arrays.copyOf(message, length);
+                    next.accept(length);
+                };
+        var more = length - message.length;
+        if (memory.addLasting(more)) {
+            allocation.run();
+        } else if (memory.addLater(more, connection.output()::execute, allocation)) {
+            isWaiting = true;
+        } else {
+            throw connection.requestsFull().asException();
+        }
     }
 
     private byte[] grown(byte[] bytes, int needed, long bytesMax) throws StatusException {
@@ -152,7 +198,7 @@ final class GrpcDeframer {
                 isEtcd
                         ? "etcdserver: request is too large"
                         : ("request is too large: the limit is %d bytes; send less, or raise"
-                                        + " limits.request_bytes_max on all members")
+                                        + " limits.request_bytes_max")
                                 .formatted(messageBytesMax);
         return Status.INVALID_ARGUMENT.withDescription(reason).asException();
     }

@@ -1,7 +1,7 @@
 package io.balsa.server.net.grpc;
 
 import io.balsa.server.net.large.GrpcEncoding;
-import io.balsa.server.net.limit.Reservation;
+import io.balsa.server.service.memory.Reservation;
 import io.balsa.server.service.request.RequestMemory;
 import io.netty.buffer.ByteBufAllocator;
 

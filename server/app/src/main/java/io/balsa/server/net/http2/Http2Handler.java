@@ -52,7 +52,10 @@ import java.util.function.LongSupplier;
 /// connection's event loop.
 @SuppressWarnings("FutureReturnValueIgnored") // If a write fails, the connection closes.
 public final class Http2Handler extends Http2ConnectionHandler {
-    /// The flow-control window of the connection, and of each stream.
+    /// What a client may send on a new stream before the member has found memory for more.
+    public static final int STREAM_WINDOW_BYTES = 128 << 10;
+
+    /// The connection's window is refilled at once, so a stream that waits holds up no other.
     private static final int WINDOW_BYTES = 1 << 20;
 
     /// Netty's flow controller hands the socket at most this much per system call, and each call
@@ -60,9 +63,11 @@ public final class Http2Handler extends Http2ConnectionHandler {
     private static final WriteBufferWaterMark WRITE_BYTES =
             new WriteBufferWaterMark(256 << 10, 512 << 10);
 
-    /// A client may cancel all its calls twice within this window, before their responses begin.
-    /// More resets are treated as a rapid-reset attack.
+    /// Within this window, a client may cancel as many calls before their responses begin as it has
+    /// ever had open, and [#RESETS_MAX] more. More resets are treated as a rapid-reset attack.
     private static final int RESETS_WINDOW_SECONDS = 10;
+
+    private static final int RESETS_MAX = 8_192;
 
     /// These bound how late a timeout is noticed.
     private static final int CHECKS_PER_TIMEOUT = 8;
@@ -174,13 +179,24 @@ public final class Http2Handler extends Http2ConnectionHandler {
         reserve();
     }
 
-    /// An incomplete frame pins the buffer in which it arrived.
+    /// An incomplete frame pins the buffer in which it arrived. If memory is short, that is cut
+    /// down to the frame.
     private void reserve() {
-        var pinned = internalBuffer().capacity();
-        if (!client.holdInput(pinned + unsentHeaderBytes.getAsLong())) {
+        var pinned = internalBuffer();
+        if (holds(pinned)) {
+            return;
+        }
+        if (pinned.isReadable() && pinned.refCnt() == 1) {
+            pinned.discardReadBytes().capacity(pinned.readableBytes());
+        }
+        if (!holds(pinned)) {
             onFull.run();
             client.throttle().disconnect();
         }
+    }
+
+    private boolean holds(ByteBuf pinned) {
+        return client.holdInput(pinned.capacity() + unsentHeaderBytes.getAsLong());
     }
 
     private void scheduleCheck(ChannelHandlerContext context) {
@@ -321,6 +337,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
 
         private int lastStream;
         private int earlyResets;
+        private int streamsPeak;
         private long resetsSinceNanos = System.nanoTime();
 
         Frames(Http2Exchange.Factory exchanges, Http2Output output) {
@@ -342,6 +359,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
             var stream = connection().stream(id);
             if (id > lastStream) { // Otherwise these are trailers.
                 lastStream = id;
+                streamsPeak = Math.max(streamsPeak, connection().numActiveStreams());
                 stream.setProperty(exchangeKey, exchanges.begin(stream, headers));
             }
             onRead(context, exchange(stream), isLast);
@@ -379,7 +397,8 @@ public final class Http2Handler extends Http2ConnectionHandler {
                 resetsSinceNanos = now;
                 earlyResets = 0;
             }
-            if (++earlyResets > 2L * limits.callsPerConnectionMax()) {
+            if (++earlyResets
+                    > Math.min(2L * limits.callsPerConnectionMax(), RESETS_MAX + streamsPeak)) {
                 throw Http2Exception.connectionError(
                         Http2Error.ENHANCE_YOUR_CALM,
                         "too many calls were reset without a response");
@@ -421,13 +440,14 @@ public final class Http2Handler extends Http2ConnectionHandler {
             connection(newConnection(streamsMax));
             initialSettings(
                     new Http2Settings()
-                            .initialWindowSize(WINDOW_BYTES)
+                            .initialWindowSize(STREAM_WINDOW_BYTES)
                             .maxConcurrentStreams(streamsMax)
                             .maxHeaderListSize(client.limits().httpHeadBytesMax()));
             validateRequiredPseudoHeaders(true);
             encoderIgnoreMaxHeaderListSize(true);
             decoderEnforceMaxRstFramesPerWindow(0, 0); // It would count every reset.
-            encoderEnforceMaxRstFramesPerWindow(2 * streamsMax, RESETS_WINDOW_SECONDS);
+            encoderEnforceMaxRstFramesPerWindow(
+                    Math.min(2 * streamsMax, RESETS_MAX), RESETS_WINDOW_SECONDS);
             gracefulShutdownTimeoutMillis(-1);
             frameListener(new Http2FrameAdapter());
             return super.build();

@@ -138,6 +138,16 @@ public final class Http2Output {
         }
     }
 
+    /// Lets the client have more bytes in flight on a stream, from now on. Event loop only.
+    public void widenInput(Http2Stream stream, int bytes) {
+        try {
+            handler.decoder().flowController().incrementWindowSize(stream, bytes);
+            context.flush();
+        } catch (Http2Exception failure) {
+            handler.onError(context, true, failure);
+        }
+    }
+
     /// Abandons a stream, with whatever has not been written. Event loop only.
     public void reset(Http2Stream stream, Http2Error error) {
         if (stream.state() != Http2Stream.State.CLOSED) {

@@ -1,5 +1,9 @@
 package io.balsa.server.net.limit;
 
+import io.balsa.server.service.memory.Account;
+import io.balsa.server.service.memory.Ledger;
+import io.balsa.server.service.memory.MemoryBudget;
+import io.balsa.server.service.memory.Reservation;
 import io.balsa.server.service.request.CallClassifier;
 import io.balsa.server.service.request.CallClassifier.Classification;
 import io.balsa.server.service.request.CallClassifier.Reserve;
@@ -12,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.net.ssl.SSLSession;
@@ -38,19 +43,18 @@ public final class ClientConnection {
             ConnectionLimit connections,
             ReadThrottle.Pauses pauses,
             AtomicInteger sockets) {
-        public static Shared of(CallClassifier classifier, ClientPortLimits limits) {
+        public static Shared of(CallClassifier classifier, ClientPortLimits limits, Ledger ledger) {
             return new Shared(
                     limits,
                     classifier,
-                    PortMemory.of(limits.memory()),
+                    new PortMemory(ledger, new CompletableFuture<>()),
                     new ConnectionLimit(limits.connectionsMax()),
                     new ReadThrottle.Pauses(),
                     new AtomicInteger());
         }
 
-        /// Resizes the budgets, and returns what new connections share with the open ones.
+        /// Changes the connection limit, and returns what new connections share with the open ones.
         public Shared reload(ClientPortLimits changed) {
-            memory.resize(changed.memory());
             connections.resize(changed.connectionsMax());
             return new Shared(changed, classifier, memory, connections, pauses, sockets);
         }
@@ -74,7 +78,7 @@ public final class ClientConnection {
     private final ConnectionLimit.@Nullable Slot slot;
     private Classification owner;
     private int precedence;
-    private final MemoryBudget fallbackResponses;
+    private final MemoryBudget allowance = MemoryBudget.exclusive(ClientPortLimits.ALLOWANCE_BYTES);
     private Reservation input;
 
     /// Admits a new connection, which may displace another.
@@ -90,8 +94,7 @@ public final class ClientConnection {
         this.channel = channel;
         this.port = port;
         this.owner = new Classification(address, false, Reserve.NONE);
-        this.input = port.memory().inputs(owner).reservation();
-        this.fallbackResponses = new FixedBudget(port.limits().fallbackResponseBytes());
+        this.input = budget(Account.INPUT, owner).reservation();
         channel.closeFuture().addListener(_ -> input.end());
         this.throttle = new ReadThrottle(port.pauses(), owner);
         channel.pipeline().addFirst(throttle);
@@ -150,7 +153,7 @@ public final class ClientConnection {
             if (!call.equals(owner)) {
                 owner = call;
                 input.end();
-                input = port.memory().inputs(call).reservation();
+                input = budget(Account.INPUT, call).reservation();
                 throttle.setOwner(call, call.isTrusted());
             }
         }
@@ -159,12 +162,30 @@ public final class ClientConnection {
 
     /// Sets the memory that HTTP/2 holds for no request. Returns false if that exceeds the budget.
     public boolean holdInput(long bytes) {
-        return input.resize(bytes);
+        return input.resize(bytes) || bytes <= ClientPortLimits.ALLOWANCE_BYTES;
     }
 
-    /// The budget for HTTP/2 responses when the shared one is exhausted. Thread-safe.
-    public MemoryBudget fallbackResponses() {
-        return fallbackResponses;
+    /// The budget of a call on this connection. Thread-safe.
+    public MemoryBudget budget(Account account, Classification call) {
+        return port.memory().ledger().budget(account, call, remote);
+    }
+
+    /// The memory that this connection has to itself. Thread-safe.
+    public MemoryBudget allowance() {
+        return allowance;
+    }
+
+    /// Reserves bytes in `budget` or, if that is exhausted, in the [#allowance]. So no other
+    /// connection can keep it from a small request or response. Thread-safe.
+    ///
+    /// @return null if neither has them
+    public @Nullable Reservation reserve(MemoryBudget budget, long bytes) {
+        var shared = budget.reservation();
+        if (shared.add(bytes)) {
+            return shared;
+        }
+        var own = allowance.reservation();
+        return own.add(bytes) ? own : null;
     }
 
     public ClientPortLimits limits() {
@@ -173,7 +194,8 @@ public final class ClientConnection {
 
     /// The budget for HTTP requests that are not classified yet. They never use a reserve.
     public MemoryBudget unclassifiedRequests() {
-        return port.memory()
-                .requests(new Classification(owner.owner(), owner.isTrusted(), Reserve.NONE));
+        return budget(
+                Account.REQUESTS,
+                new Classification(owner.owner(), owner.isTrusted(), Reserve.NONE));
     }
 }

@@ -7,12 +7,10 @@ import java.util.concurrent.TimeUnit;
 /// @param connectionsMax the maximum number of open connections; a further one displaces another,
 ///   see [io.balsa.server.net.limit.ConnectionLimit]
 /// @param callsPerConnectionMax the maximum number of concurrent gRPC calls per connection; further
-///   calls wait in the client or are rejected. A client that cancels more than twice as many in 10
-///   s, before their responses begin, is disconnected
+///   calls wait in the client or are rejected
 /// @param httpHeadBytesMax the maximum size of the request line (414), and of the headers (431)
 /// @param httpBodyBytesMax the maximum size of an HTTP request body (413)
 /// @param grpcMessageBytesMax the maximum size of a gRPC message (`INVALID_ARGUMENT`)
-/// @param memory the memory limits for the messages of all clients
 /// @param timeouts how long the port waits for clients
 /// @param keepAlive the pings on gRPC connections
 public record ClientPortLimits(
@@ -21,34 +19,14 @@ public record ClientPortLimits(
         int httpHeadBytesMax,
         int httpBodyBytesMax,
         int grpcMessageBytesMax,
-        Memory memory,
         Timeouts timeouts,
         KeepAlive keepAlive) {
 
-    /// The response memory that each connection may use even if the shared budget is exhausted.
-    /// Across all connections, this adds up to a quarter of that budget.
-    public long fallbackResponseBytes() {
-        return memory.responseBytesMax() / 4 / connectionsMax;
-    }
+    /// Each connection has this much memory to itself, for when its owner's share is exhausted. It
+    /// fits a health probe and its response.
+    public static final int ALLOWANCE_BYTES = 6 << 10;
 
-    /// The memory limits for the messages of all clients. Each principal gets a share, see
-    /// [io.balsa.server.net.limit.SharedBudget]. Open calls, lease renewals and health probes have
-    /// additional budgets, sized from these.
-    ///
-    /// @param requestBytesMax for requests that have fully or partly arrived and have no response
-    ///   yet; beyond it, 503 or `RESOURCE_EXHAUSTED`
-    /// @param responseBytesMax for responses that clients have not read yet; beyond it, the same
-    ///   errors
-    public record Memory(long requestBytesMax, long responseBytesMax) {
-        public static final int REQUEST_HEAP_PERCENT = 15;
-        public static final int RESPONSE_HEAP_PERCENT = 25;
-
-        /// Sizes the limits as percentages of the maximum heap.
-        public static Memory ofHeap(int requestPercent, int responsePercent) {
-            var percent = Runtime.getRuntime().maxMemory() / 100;
-            return new Memory(requestPercent * percent, responsePercent * percent);
-        }
-    }
+    private static final int CONNECTIONS_MAX = 10_000;
 
     /// How long the port waits for clients, in nanoseconds.
     ///
@@ -83,15 +61,15 @@ public record ClientPortLimits(
     }
 
     /// Messages up to 2 MiB, a little more than etcd's 1.5 MiB, so that everything that etcd
-    /// accepts is accepted.
+    /// accepts is accepted. The connections' allowances take at most a sixteenth of the heap.
     public static ClientPortLimits defaults() {
+        var affordable = Runtime.getRuntime().maxMemory() / 16 / ALLOWANCE_BYTES;
         return new ClientPortLimits(
-                10_000,
-                4_096,
+                (int) Math.min(CONNECTIONS_MAX, affordable),
+                1_000_000,
                 16 << 10,
                 2 << 20,
                 2 << 20,
-                Memory.ofHeap(Memory.REQUEST_HEAP_PERCENT, Memory.RESPONSE_HEAP_PERCENT),
                 new Timeouts(
                         TimeUnit.SECONDS.toNanos(10),
                         TimeUnit.SECONDS.toNanos(60),
@@ -101,34 +79,28 @@ public record ClientPortLimits(
     }
 
     public ClientPortLimits withConnectionsMax(int connections) {
-        return with(connections, httpBodyBytesMax, grpcMessageBytesMax, memory, timeouts);
+        return with(connections, httpBodyBytesMax, grpcMessageBytesMax, timeouts);
     }
 
     public ClientPortLimits withHttpBodyBytesMax(int bytes) {
-        return with(connectionsMax, bytes, grpcMessageBytesMax, memory, timeouts);
+        return with(connectionsMax, bytes, grpcMessageBytesMax, timeouts);
     }
 
     public ClientPortLimits withGrpcMessageBytesMax(int bytes) {
-        return with(connectionsMax, httpBodyBytesMax, bytes, memory, timeouts);
-    }
-
-    public ClientPortLimits withMemory(Memory other) {
-        return with(connectionsMax, httpBodyBytesMax, grpcMessageBytesMax, other, timeouts);
+        return with(connectionsMax, httpBodyBytesMax, bytes, timeouts);
     }
 
     public ClientPortLimits withTimeouts(Timeouts other) {
-        return with(connectionsMax, httpBodyBytesMax, grpcMessageBytesMax, memory, other);
+        return with(connectionsMax, httpBodyBytesMax, grpcMessageBytesMax, other);
     }
 
-    private ClientPortLimits with(
-            int connections, int body, int message, Memory shared, Timeouts timeouts) {
+    private ClientPortLimits with(int connections, int body, int message, Timeouts timeouts) {
         return new ClientPortLimits(
                 connections,
                 callsPerConnectionMax,
                 httpHeadBytesMax,
                 body,
                 message,
-                shared,
                 timeouts,
                 keepAlive);
     }

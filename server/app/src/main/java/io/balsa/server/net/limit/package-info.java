@@ -1,5 +1,6 @@
-/// How the clients of a port share memory ([SharedBudget]), connections ([ConnectionLimit]) and the
-/// event loops ([ReadThrottle]), so that none can starve another.
+/// How the clients of a port share connections ([ConnectionLimit]) and the event loops
+/// ([ReadThrottle]), and are charged for memory ([ClientConnection]), so that none can starve
+/// another.
 ///
 /// An *owner* is any object that identifies a principal. No state is kept for an owner that holds
 /// nothing.

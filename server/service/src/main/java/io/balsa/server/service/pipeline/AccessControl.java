@@ -116,12 +116,7 @@ public record AccessControl(
     @Override
     public Classification classify(String endpoint, Credentials credentials) {
         var owner = owner(identify(credentials), credentials.address());
-        var reserve = Reserve.NONE;
-        if (Endpoints.isProbe(endpoint)) {
-            reserve = Reserve.PROBE;
-        } else if (Endpoints.isRenewal(endpoint)) {
-            reserve = Reserve.RENEWAL;
-        }
+        var reserve = Endpoints.isRenewal(endpoint) ? Reserve.RENEWAL : Reserve.NONE;
         return owner.equals(Principal.ANONYMOUS)
                 ? new Classification(Requester.network(credentials.address()), false, reserve)
                 : new Classification(owner, true, reserve);

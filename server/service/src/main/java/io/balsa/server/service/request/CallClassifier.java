@@ -21,8 +21,6 @@ public interface CallClassifier {
         /// Ordinary work.
         NONE,
         /// Lease keep-alives.
-        RENEWAL,
-        /// Health checks.
-        PROBE
+        RENEWAL
     }
 }

@@ -1,6 +1,7 @@
 package io.balsa.server.service.runtime;
 
 import io.balsa.raft.node.runtime.Lane;
+import io.balsa.server.service.memory.Ledger;
 
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +38,9 @@ public interface ServiceRuntime {
     /// Blocks until the future completes, like [CompletableFuture#join]. Only tasks of
     /// [#background] and of a [#pool] may call it, and not while they hold a monitor.
     <T> T await(CompletableFuture<T> future);
+
+    /// The memory that clients may make the member hold.
+    Ledger memory();
 
     /// The CPUs of the machine.
     Cpus cpus();

@@ -1,24 +1,40 @@
 package io.balsa.server.service.watch;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElseGet;
+
+import io.balsa.server.service.memory.Account;
+import io.balsa.server.service.memory.Ledger;
+import io.balsa.server.service.memory.Reservation;
+import io.balsa.server.service.request.CallClassifier.Classification;
+import io.balsa.server.service.request.CallClassifier.Reserve;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.HashMap;
 import java.util.Map;
 
-/// Counts watches, and rejects those over the [WatchLimits].
-///
-/// An owner may never hold more memory than remains free. So one owner gets up to half, and leaves
-/// the others at least as much as it has taken.
+/// Counts watches, and rejects those over the [WatchLimits] or their owner's share of the [Ledger].
 final class WatchBudget {
     private record Connection(Object owner, Object connection) {}
 
+    private static final class Watches {
+        final Reservation memory;
+        int count;
+
+        Watches(Reservation memory) {
+            this.memory = memory;
+        }
+    }
+
+    private final Ledger ledger;
     private volatile WatchLimits limits;
-    private final Map<Object, Long> bytesOfOwners = new HashMap<>();
-    private final Map<Connection, Integer> ofConnections = new HashMap<>();
-    private long bytes;
+    private final Map<Object, Integer> ofOwners = new HashMap<>();
+    private final Map<Connection, Watches> ofConnections = new HashMap<>();
     private long watches;
 
-    WatchBudget(WatchLimits limits) {
+    WatchBudget(WatchLimits limits, Ledger ledger) {
+        this.ledger = ledger;
         this.limits = limits;
     }
 
@@ -33,37 +49,43 @@ final class WatchBudget {
 
     /// Whether any other owner has a watch.
     boolean hasOthersThan(Object owner) {
-        return bytesOfOwners.size() > (bytesOfOwners.containsKey(owner) ? 1 : 0);
+        return ofOwners.size() > (ofOwners.containsKey(owner) ? 1 : 0);
     }
 
     /// Counts one more watch. Returns an error message if that exceeds a limit, otherwise null.
     @Nullable String add(Object owner, Object connection, WatchOptions options) {
-        var more = Watcher.bytes(options);
-        var held = bytesOfOwners.getOrDefault(owner, 0L) + more;
-        if (held > limits.heapBytesMax() - bytes - more) {
-            return "balsa: the watches of this client would use more than its share of %d bytes"
-                            .formatted(limits.heapBytesMax())
-                    + " (limits.watch_heap_percent): cancel some, or use another member";
-        }
         var key = new Connection(owner, connection);
-        var others = ofConnections.getOrDefault(key, 0);
-        if (others >= limits.connectionWatchesMax()) {
-            return "balsa: this connection has %d watches, and may not have more".formatted(others)
+        var others = requireNonNullElseGet(ofConnections.get(key), () -> none(key));
+        if (others.count >= limits.connectionWatchesMax()) {
+            return "balsa: this connection has %d watches, and may not have more"
+                            .formatted(others.count)
                     + " (limits.watches_per_connection_max)";
         }
-        ofConnections.put(key, others + 1);
-        bytesOfOwners.put(owner, held);
-        bytes += more;
+        if (!others.memory.add(Watcher.bytes(options))) {
+            return "balsa: "
+                    + ledger.exceededBy("the watches")
+                    + ": cancel some, or use another member";
+        }
+        others.count++;
+        ofConnections.put(key, others);
+        ofOwners.merge(owner, 1, Integer::sum);
         watches++;
         return null;
     }
 
+    private Watches none(Connection key) {
+        var call = new Classification(key.owner, true, Reserve.NONE);
+        return new Watches(ledger.budget(Account.WATCHES, call, key.connection).reservation());
+    }
+
     void remove(Object owner, Object connection, WatchOptions options) {
-        var less = Watcher.bytes(options);
-        ofConnections.computeIfPresent(
-                new Connection(owner, connection), (_, count) -> count == 1 ? null : count - 1);
-        bytesOfOwners.computeIfPresent(owner, (_, held) -> held == less ? null : held - less);
-        bytes -= less;
+        var key = new Connection(owner, connection);
+        var others = requireNonNull(ofConnections.get(key));
+        others.memory.shrink(Watcher.bytes(options));
+        if (--others.count == 0) {
+            ofConnections.remove(key);
+        }
+        ofOwners.computeIfPresent(owner, (_, count) -> count == 1 ? null : count - 1);
         watches--;
     }
 }

@@ -6,6 +6,7 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.raft.node.runtime.Lane;
+import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.watch.JobStack.Job;
@@ -59,7 +60,7 @@ import java.util.random.RandomGenerator;
 /// - On a small machine, an owner's backlog gets a quarter of the thread's time while other owners
 ///   have watches, which leaves CPU for writes.
 /// - An idle owner costs nothing until a change falls within its keys ([IdleOwners]).
-/// - No owner holds more memory for watches than remains for the others ([WatchBudget]).
+/// - Watches are charged to their owner's share of the member's memory ([WatchBudget]).
 ///
 /// **Invariant.** An owner that has a watch is in exactly one place: running, in the run queue,
 /// among the idle owners or, if its watches are paused or wait for the disk, waiting for a request.
@@ -131,6 +132,7 @@ public final class WatchHub implements AutoCloseable {
             KeyChangeLog log,
             EventEncoder encoder,
             WatchLimits limits,
+            Ledger ledger,
             int price,
             Environment environment) {
         this.log = log;
@@ -138,7 +140,7 @@ public final class WatchHub implements AutoCloseable {
         this.disk = environment.disk;
         this.clock = environment.clock;
         this.random = environment.random;
-        this.budget = new WatchBudget(limits);
+        this.budget = new WatchBudget(limits, ledger);
         this.queue = new OwnerQueue(price, owner -> budget.hasOthersThan(owner.principal));
         this.idle = new IdleOwners(log, random, owner -> queue.add(owner, clock.getAsLong()));
         this.encodings = new EncodingCache(encoder);
@@ -160,7 +162,7 @@ public final class WatchHub implements AutoCloseable {
                         new SplittableRandom(runtime.random().nextLong()),
                         task -> runtime.lane("watches", task),
                         new DiskReads(store::pin, runtime.pool("watch-reader-", READER_THREADS)));
-        return new WatchHub(log, encoder, limits, price, environment);
+        return new WatchHub(log, encoder, limits, runtime.memory(), price, environment);
     }
 
     /// Changes the limits. Existing watches stay.

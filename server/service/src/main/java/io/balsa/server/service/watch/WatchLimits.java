@@ -4,13 +4,10 @@ import java.util.concurrent.TimeUnit;
 
 /// Limits on watches.
 ///
-/// @param heapBytesMax the memory for all watches; each needs about 300 bytes plus its keys. One
-///   owner gets at most half
 /// @param connectionWatchesMax the maximum number of watches per connection
 /// @param progressIntervalNanos the interval between progress notifications, for watches that
 ///   request them
-public record WatchLimits(long heapBytesMax, int connectionWatchesMax, long progressIntervalNanos) {
-    public static final int HEAP_PERCENT = 10;
+public record WatchLimits(int connectionWatchesMax, long progressIntervalNanos) {
     public static final int CONNECTION_WATCHES_MAX = 200_000;
 
     /// etcd's default.

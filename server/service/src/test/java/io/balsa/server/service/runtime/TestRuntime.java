@@ -3,6 +3,8 @@ package io.balsa.server.service.runtime;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.raft.node.runtime.Lane;
+import io.balsa.server.service.memory.Ledger;
+import io.micrometer.core.instrument.Timer;
 
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ import java.util.random.RandomGenerator;
 public final class TestRuntime
         implements ServiceRuntime, Scheduler, ServiceRuntime.Cpus, AutoCloseable {
     private final LongSupplier clock;
+    private final Ledger memory = Ledger.ofHeap();
     private final ScheduledExecutorService timers = Executors.newSingleThreadScheduledExecutor();
     private final List<ExecutorService> pools = new ArrayList<>();
 
@@ -73,6 +76,11 @@ public final class TestRuntime
     @Override
     public <T> T await(CompletableFuture<T> future) {
         return future.join();
+    }
+
+    @Override
+    public Ledger memory() {
+        return memory;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
+import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.runtime.IdleLane;
 
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,8 @@ class WatchFairnessTest {
             new WatchHub(
                     changes.log(),
                     (_, _) -> encode(),
-                    new WatchLimits(1 << 30, 200_000, Long.MAX_VALUE / 2),
+                    new WatchLimits(200_000, Long.MAX_VALUE / 2),
+                    new Ledger(1 << 30),
                     4,
                     new WatchHub.Environment(
                             () -> now += MICROSECOND,

@@ -10,6 +10,7 @@ import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
+import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.runtime.IdleLane;
 import io.balsa.server.service.watch.WatchOptions.Filter;
 
@@ -29,9 +30,10 @@ import java.util.stream.LongStream;
 
 /// Runs the hub on the test's thread, one turn at a time.
 class WatchHubTest {
+    private Ledger ledger = new Ledger(1 << 30);
     private final LoggedChanges changes = new LoggedChanges();
     private final KeyChangeLog log = changes.log();
-    private final WatchHub hub = hub(limits(1 << 20, 1_000));
+    private final WatchHub hub = hub(limits(1_000));
     private final RecordingClient client = new RecordingClient();
     private @Nullable Problem denial;
     private final WatchStream stream = hub.open(client, "owner", "connection", _ -> denial);
@@ -41,13 +43,13 @@ class WatchHubTest {
     }
 
     /// @param stepNanos how long each step takes
-    private static WatchHub hub(
-            KeyChangeLog log, WatchLimits limits, long stepNanos, Executor readers) {
+    private WatchHub hub(KeyChangeLog log, WatchLimits limits, long stepNanos, Executor readers) {
         var now = new AtomicLong();
         return new WatchHub(
                 log,
                 (_, _) -> new byte[0],
                 limits,
+                ledger,
                 1,
                 new WatchHub.Environment(
                         () -> now.addAndGet(stepNanos),
@@ -328,7 +330,7 @@ class WatchHubTest {
 
     @Test
     void regularProgressIncludesOtherKeysAndEndsWithThePermission() {
-        var talkative = hub(new WatchLimits(1 << 20, 10, 100));
+        var talkative = hub(new WatchLimits(10, 100));
         var options = new WatchOptions(watch("a", 0).keys(), 0, Filter.NOTHING, false, true, false);
         talkative.open(client, "owner", "connection", _ -> denial).create(options, 0);
         talkative.turn();
@@ -359,7 +361,7 @@ class WatchHubTest {
 
     @Test
     void limitsTheWatchesOfAConnection() {
-        var strict = hub(limits(1 << 20, 2));
+        var strict = hub(limits(2));
         var first = strict.open(client, "owner", "connection", _ -> null);
         for (var i = 0; i < 3; i++) {
             first.create(watch("a", 0), 0);
@@ -375,19 +377,21 @@ class WatchHubTest {
     }
 
     @Test
-    void anOwnerGetsHalfOfTheMemoryThatOthersHaveLeft() {
-        var strict = hub(limits(16 * Watcher.bytes(watch("a", 0)), 1_000));
+    void ownersShareTheMemoryForWatches() {
+        ledger = new Ledger(300 * Watcher.bytes(watch("a", 0)));
+        var strict = hub(limits(1_000));
         var totals = new ArrayList<Long>();
         for (var owner = 0; owner < 3; owner++) {
-            for (var connection = 0; connection < 20; connection++) {
+            for (var connection = 0; connection < 200; connection++) {
                 strict.open(client, owner, connection, _ -> null).create(watch("a", 0), 0);
             }
             strict.turn();
             totals.add(strict.statistics().watches());
         }
 
-        assertThat(totals).containsExactly(8L, 12L, 14L);
-        assertThat(client.configured.getLast()).contains("limits.watch_heap_percent");
+        assertThat(totals).doesNotHaveDuplicates().allMatch(total -> total > 50 && total < 100);
+        assertThat(client.configured.getLast())
+                .contains("the watches of this client exceed its share");
     }
 
     /// Watches of several owners start and pause while the store is written, reads of the disk
@@ -400,8 +404,8 @@ class WatchHubTest {
         }
     }
 
-    private static WatchLimits limits(long heapBytes, int ofConnection) {
-        return new WatchLimits(heapBytes, ofConnection, Long.MAX_VALUE / 2);
+    private static WatchLimits limits(int ofConnection) {
+        return new WatchLimits(ofConnection, Long.MAX_VALUE / 2);
     }
 
     private void settle() {
@@ -424,7 +428,7 @@ class WatchHubTest {
         return LongStream.rangeClosed(first, last).boxed().toList();
     }
 
-    private static final class RandomWatches {
+    private final class RandomWatches {
         private final SplittableRandom random;
         private final LoggedChanges changes = new LoggedChanges();
         private final WatchHub hub;
@@ -436,7 +440,7 @@ class WatchHubTest {
 
         RandomWatches(int seed) {
             random = new SplittableRandom(seed);
-            hub = hub(changes.log(), limits(1 << 30, 1_000), 1L << random.nextInt(20), reads::add);
+            hub = hub(changes.log(), limits(1_000), 1L << random.nextInt(20), reads::add);
             var owners = random.nextInt(1, 20);
             for (var i = 0; i < 20; i++) {
                 streams.add(hub.open(client, i % owners, i, _ -> null));

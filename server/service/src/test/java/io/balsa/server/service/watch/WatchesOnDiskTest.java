@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.runtime.IdleLane;
 import io.balsa.server.service.watch.WatchOptions.Filter;
 
@@ -28,7 +29,8 @@ class WatchesOnDiskTest {
             new WatchHub(
                     changes.log(),
                     WatchesOnDiskTest::encode,
-                    new WatchLimits(1 << 20, 1_000, Long.MAX_VALUE / 2),
+                    new WatchLimits(1_000, Long.MAX_VALUE / 2),
+                    new Ledger(1 << 30),
                     1,
                     new WatchHub.Environment(
                             now::incrementAndGet,

@@ -4,6 +4,7 @@ import static io.balsa.verification.race.RaceCheck.check;
 import static io.balsa.verification.race.RaceCheck.inParallel;
 
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.verification.race.CheckedLane;
 import io.balsa.verification.race.StoreRaces;
@@ -28,8 +29,15 @@ public final class WatchRaces implements WatchClient {
                         new SplittableRandom(1),
                         task -> lane.lane("watches", task),
                         new DiskReads(store::pin, Runnable::run));
-        var limits = new WatchLimits(1 << 20, 1, Long.MAX_VALUE);
-        var hub = new WatchHub(store.changes(), (_, _) -> new byte[0], limits, 1, environment);
+        var limits = new WatchLimits(1, Long.MAX_VALUE);
+        var hub =
+                new WatchHub(
+                        store.changes(),
+                        (_, _) -> new byte[0],
+                        limits,
+                        new Ledger(1 << 20),
+                        1,
+                        environment);
         var client = new WatchRaces();
         hub.open(client, "owner", "connection", _ -> null)
                 .create(WatchOptions.of(KeyRange.ALL, 0), 0);

@@ -1,12 +1,15 @@
-package io.balsa.server.net.limit;
+package io.balsa.server.service.memory;
 
-import io.balsa.server.net.limit.MemoryBudget.Grant;
+import io.balsa.server.service.memory.Pool.Grant;
+
+import java.util.concurrent.Executor;
 
 /// The memory of one message. Thread-safe.
 public final class Reservation {
     private final MemoryBudget budget;
     private long bytes;
     private boolean isDone;
+    private boolean isWaiting;
     private boolean mustArriveInOneRead;
 
     Reservation(MemoryBudget budget) {
@@ -20,7 +23,7 @@ public final class Reservation {
         if (isDone) {
             return true;
         }
-        var grant = budget.take(more, bytes + more <= MemoryBudget.SMALL_BYTES_MAX);
+        var grant = budget.pool.take(budget, more, bytes + more <= MemoryBudget.SMALL_BYTES_MAX);
         if (grant == Grant.REJECTED) {
             return false;
         }
@@ -30,7 +33,7 @@ public final class Reservation {
     }
 
     /// Like [#add], for bytes that may be held for long.
-    public synchronized boolean addWaiting(long more) {
+    public synchronized boolean addLasting(long more) {
         if (!add(more)) {
             return false;
         }
@@ -40,6 +43,33 @@ public final class Reservation {
         mustArriveInOneRead = false;
         shrink(more);
         return false;
+    }
+
+    /// Reserves more bytes as soon as the budget allows it, and then runs `next`, unless [#end] has
+    /// come first. Only one wait at a time is allowed.
+    ///
+    /// @param executor runs `next`, never on the calling thread
+    /// @return false if the bytes would not even fit if nobody held anything
+    public synchronized boolean addLater(long more, Executor executor, Runnable next) {
+        Runnable adoption =
+                () -> {
+                    if (adopt(more)) {
+                        next.run();
+                    }
+                };
+        var wait = new Pool.Wait(budget, more, () -> executor.execute(adoption));
+        isWaiting = !isDone && budget.pool.await(this, wait);
+        return isWaiting;
+    }
+
+    private synchronized boolean adopt(long more) {
+        isWaiting = false;
+        if (isDone) {
+            budget.pool.release(budget, more);
+        } else {
+            bytes += more;
+        }
+        return !isDone;
     }
 
     /// Sets the total reservation, or changes nothing if the budget is exhausted.
@@ -63,7 +93,7 @@ public final class Reservation {
     /// Releases some bytes.
     public synchronized void shrink(long fewer) {
         if (!isDone && fewer > 0) {
-            budget.release(fewer);
+            budget.pool.release(budget, fewer);
             bytes -= fewer;
         }
     }
@@ -76,6 +106,9 @@ public final class Reservation {
 
     /// Releases everything permanently. Later reservations have no effect.
     public synchronized void end() {
+        if (isWaiting) {
+            budget.pool.cancelWait(this);
+        }
         release();
         isDone = true;
     }

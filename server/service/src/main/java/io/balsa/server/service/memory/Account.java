@@ -1,0 +1,30 @@
+package io.balsa.server.service.memory;
+
+/// What memory is used for. All accounts draw on one total, and only responses may take all of it.
+/// So calls that stay open leave room for requests, and requests for their responses.
+public enum Account {
+    /// Requests that have arrived, completely or partly, and have no response yet.
+    REQUESTS(2),
+
+    /// Bytes that have arrived and that no service has read yet.
+    INPUT(3),
+
+    /// Calls that stay open, such as streams and lock waits.
+    STREAMS(2),
+
+    /// Watches, with their keys.
+    WATCHES(3),
+
+    /// Responses that clients have not read yet.
+    RESPONSES(1);
+
+    private final int divisor;
+
+    Account(int divisor) {
+        this.divisor = divisor;
+    }
+
+    long bytesMax(long totalBytes) {
+        return totalBytes / divisor;
+    }
+}

@@ -1,0 +1,157 @@
+package io.balsa.server.service.memory;
+
+import static io.balsa.server.service.memory.Account.REQUESTS;
+import static io.balsa.server.service.memory.Account.RESPONSES;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.server.service.request.CallClassifier.Classification;
+import io.balsa.server.service.request.CallClassifier.Reserve;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+class LedgerTest {
+    private static final long BYTES = 60 << 20;
+
+    private final Ledger ledger = new Ledger(BYTES);
+    private final Queue<Runnable> tasks = new ArrayDeque<>();
+
+    @Test
+    void aLoneOwnerGetsMostOfIt() {
+        for (var connection = 0; connection < 20; connection++) {
+            fill(budget(RESPONSES, "a", true, connection));
+        }
+
+        assertThat(used()).isBetween(BYTES * 84 / 100, BYTES * 86 / 100);
+    }
+
+    @Test
+    void aGreedyOwnerAndAllUntrustedOnesLeaveCapacityForALargeRequest() {
+        for (var account : Account.values()) {
+            for (var connection = 0; connection < 20; connection++) {
+                fill(budget(account, "greedy", true, connection));
+            }
+            for (var network = 0; network < 1_000; network++) {
+                fill(budget(account, network, false, 0));
+            }
+        }
+
+        assertThat(reservation(REQUESTS, "newcomer").add(1 << 19)).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void twentyGreedyOwnersLeaveCapacityForAnOrdinaryRequest(Account account) {
+        for (var owner = 0; owner < 20; owner++) {
+            fill(budget(account, owner, true, 0));
+        }
+
+        assertThat(reservation(REQUESTS, "newcomer").add(8 << 10)).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aGreedyConnectionLeavesCapacityForItsOwnersOthersAndForRenewals(Account account) {
+        fill(budget(account, "a", true, "greedy"));
+
+        assertThat(reservation(account, "a").add(1 << 18)).isTrue();
+        var renewal = new Classification("a", true, Reserve.RENEWAL);
+        assertThat(ledger.budget(account, renewal, "greedy").reservation().add(1 << 20)).isTrue();
+    }
+
+    @Test
+    void untrustedOwnersShareAQuarter() {
+        for (var network = 0; network < 1_000; network++) {
+            fill(budget(RESPONSES, network, false, 0));
+        }
+
+        assertThat(used()).isBetween(BYTES / 5, BYTES / 4);
+    }
+
+    @Test
+    void waitsAreServedInOrderAsMemoryIsReleased() {
+        var first = reservation(REQUESTS, "a");
+        var second = reservation(REQUESTS, "a");
+        var served = new ArrayList<String>();
+        assertThat(first.add(BYTES / 4)).isTrue();
+        second.addLater(BYTES / 4, tasks::add, () -> served.add("second"));
+        reservation(REQUESTS, "a").addLater(BYTES / 4, tasks::add, () -> served.add("third"));
+        assertThat(tasks).isEmpty();
+
+        first.end();
+        runTasks();
+        assertThat(served).containsExactly("second");
+
+        second.end();
+        runTasks();
+        assertThat(served).containsExactly("second", "third");
+    }
+
+    @Test
+    void nobodyWaitsForWhatCanNeverFit() {
+        assertThat(reservation(REQUESTS, "a").addLater(BYTES / 2, tasks::add, () -> {})).isFalse();
+    }
+
+    @Test
+    void neverExceedsItsSizeAndForgetsWhoHoldsNothing() {
+        var random = new SplittableRandom(1);
+        var accounts = Account.values();
+        var reservations = new ArrayList<Reservation>();
+        for (var i = 0; i < 20_000; i++) {
+            var account = accounts[random.nextInt(accounts.length)];
+            var budget = budget(account, random.nextInt(50), random.nextBoolean(), i % 3);
+            var reservation = budget.reservation();
+            var bytes = random.nextInt(1 << random.nextInt(22));
+            if (!reservation.add(bytes)) {
+                reservation.addLater(bytes, tasks::add, () -> {});
+            }
+            reservations.add(reservation);
+            reservations.get(random.nextInt(reservations.size())).resize(random.nextInt(100));
+            reservations.get(random.nextInt(reservations.size())).end();
+            if (random.nextInt(10) == 0) {
+                runTasks();
+            }
+            assertThat(used()).isLessThanOrEqualTo(BYTES);
+        }
+
+        reservations.forEach(Reservation::end);
+        runTasks();
+
+        assertThat(used()).isZero();
+        assertThat(ledger.holders()).isZero();
+    }
+
+    private void runTasks() {
+        while (!tasks.isEmpty()) {
+            tasks.remove().run();
+        }
+    }
+
+    private long used() {
+        return Stream.of(Account.values()).mapToLong(ledger::used).sum();
+    }
+
+    private Reservation reservation(Account account, Object owner) {
+        return budget(account, owner, true, 0).reservation();
+    }
+
+    private MemoryBudget budget(
+            Account account, Object owner, boolean isTrusted, Object connection) {
+        var call = new Classification(owner, isTrusted, Reserve.NONE);
+        return ledger.budget(account, call, connection);
+    }
+
+    private static void fill(MemoryBudget budget) {
+        while (budget.reservation().add(1 << 10)) {
+            // It is never released.
+        }
+    }
+}
