@@ -69,7 +69,7 @@ public record MemberStarter(ServerConfig config) {
     public RaftSetup<LazyResult> raftSetup(KvStore replica, RaftSetup.Environment environment) {
         var raft = config.raft();
         var autopilot = config.autopilot();
-        var commandBytesMax = MessageSizeLimits.commandBytesMax(config);
+        var commandBytesMax = MessageSizeLimits.entryBytesMax();
         var setup =
                 new RaftSetup<>(
                         config.node().id(),

@@ -2,8 +2,10 @@ package io.balsa.server.startup;
 
 import io.balsa.raft.transport.TransportLimits;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.service.store.LargestEntry;
 
-/// The internal message size limits, all derived from the maximum request size.
+/// The internal message size limits, What a member admits depends on its maximum request size. What
+/// it replicates depends on its heap alone, because other members may admit more ([LargestEntry]).
 final class MessageSizeLimits {
     /// The maximum overhead of a request, on top of its keys and values.
     private static final int OVERHEAD_BYTES = 512 << 10;
@@ -20,12 +22,17 @@ final class MessageSizeLimits {
         return (int) Math.min(Integer.MAX_VALUE, 4L * commandBytesMax(config) / 3);
     }
 
-    /// The limits of the peer transport. A frame must fit the largest command.
-    static TransportLimits peerLimits(ServerConfig config) {
+    /// The maximum size of a log entry, which another member may have admitted.
+    static int entryBytesMax() {
+        return LargestEntry.bytes(Runtime.getRuntime().maxMemory());
+    }
+
+    /// The limits of the peer transport. A frame must fit the largest entry.
+    static TransportLimits peerLimits() {
         var defaults = TransportLimits.DEFAULT;
         return new TransportLimits(
                 defaults.frameBytesTarget(),
-                Math.max(defaults.frameBytesMax(), 2 * commandBytesMax(config)),
+                Math.max(defaults.frameBytesMax(), 2 * entryBytesMax()),
                 defaults.queuedMessagesMax(),
                 defaults.queuedBytesMax(),
                 FileDescriptors.ofProcess().peers(defaults.connectionsMax()));

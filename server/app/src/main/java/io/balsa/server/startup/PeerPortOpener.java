@@ -133,7 +133,7 @@ final class PeerPortOpener {
 
     private TransportOptions options() {
         return new TransportOptions(
-                MessageSizeLimits.peerLimits(config),
+                MessageSizeLimits.peerLimits(),
                 TransportTiming.DEFAULT,
                 credentials,
                 config.security().secret(),

@@ -510,7 +510,10 @@ public final class ReplicatedStore {
     }
 
     private CompletableFuture<Applied<LazyResult>> propose(ByteBuffer command) {
-        return ifMember(() -> node.propose(command, UNCOPIED));
+        var tooLarge = LargestEntry.rejection(command.remaining(), quotas());
+        return tooLarge == null
+                ? ifMember(() -> node.propose(command, UNCOPIED))
+                : failedFuture(tooLarge);
     }
 
     private <T> CompletableFuture<T> readOnce(

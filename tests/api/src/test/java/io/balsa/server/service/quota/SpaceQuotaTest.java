@@ -41,6 +41,19 @@ class SpaceQuotaTest {
     private final VirtualHttpClient http = members.http();
 
     @Test
+    void anEntryMustFitTheSmallestVoter() {
+        var settings =
+                VirtualMembers.settingsOfThree(Map.of("limits.request_bytes_max", "9000000"));
+        settings.get(2).put("limits.index_bytes_max", "40000000");
+        var client = new StoreClient(members, members.startAll(settings).getFirst());
+        members.advance(Duration.ofSeconds(1));
+
+        assertThatThrownBy(() -> client.put("key", "x".repeat(5_000_000)))
+                .hasMessageContaining("too large");
+        client.put("key", "x".repeat(4_900_000));
+    }
+
+    @Test
     void theIndexHasALimitOfItsOwn() {
         var server =
                 members.alone(
