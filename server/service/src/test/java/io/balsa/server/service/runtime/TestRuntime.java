@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.server.service.memory.Ledger;
-import io.micrometer.core.instrument.Timer;
 
 import java.time.InstantSource;
 import java.util.ArrayList;
