@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Future;
+import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -166,25 +167,41 @@ record Survey(
                                 entry -> knownCommitted(own).anyMatch(its -> excludes(entry, its)));
     }
 
-    /// Whether two members of a cluster know different entries to be committed. Raft rules that
-    /// out, unless a voter has lost what it had acknowledged.
+    /// Whether two members of a cluster know different entries to be committed, or have entries of
+    /// two leaders of one term, which Raft cannot tell apart even before they are committed. Raft
+    /// rules both out, unless a voter has lost what it had acknowledged.
     static boolean conflict(JoinResponse one, JoinResponse other) {
         return lists(one, other.getMemberId())
                 && lists(other, one.getMemberId())
-                && knownCommitted(one)
-                        .anyMatch(own ->
-                                knownCommitted(other)
-                                        .anyMatch(theirs ->
-                                                excludes(own, theirs) || excludes(theirs, own)));
+                && (anyPair(knownCommitted(one), knownCommitted(other), Survey::excludes)
+                        || anyPair(knownCommitted(other), knownCommitted(one), Survey::excludes)
+                        || anyPair(terms(one), terms(other), Survey::haveTwoLeaders));
+    }
+
+    private static boolean anyPair(
+            Stream<JoinResponse.Entry> ones,
+            Stream<JoinResponse.Entry> others,
+            BiPredicate<JoinResponse.Entry, JoinResponse.Entry> test) {
+        var all = others.toList();
+        return ones.anyMatch(one -> all.stream().anyMatch(other -> test.test(one, other)));
     }
 
     /// Terms never decrease within a log, and each has one leader.
     private static boolean excludes(JoinResponse.Entry one, JoinResponse.Entry other) {
+        return haveTwoLeaders(one, other)
+                || (one.getTerm() > other.getTerm() && one.getIndex() <= other.getIndex());
+    }
+
+    private static boolean haveTwoLeaders(JoinResponse.Entry one, JoinResponse.Entry other) {
         return one.getTerm() == other.getTerm()
-                ? one.getLeadership() != other.getLeadership()
-                        && one.getLeadership() != 0
-                        && other.getLeadership() != 0
-                : one.getTerm() > other.getTerm() && one.getIndex() <= other.getIndex();
+                && one.getLeadership() != other.getLeadership()
+                && one.getLeadership() != 0
+                && other.getLeadership() != 0;
+    }
+
+    private static Stream<JoinResponse.Entry> terms(JoinResponse member) {
+        return Stream.concat(
+                member.getMilestonesList().stream(), member.getTermStartsList().stream());
     }
 
     /// An older copy from before a member joined may have gone on alone. What it has committed

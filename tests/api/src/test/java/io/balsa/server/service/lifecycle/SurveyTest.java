@@ -55,6 +55,19 @@ class SurveyTest {
         assertThat(surveyOf(former).mayConflict(own, 4)).isFalse();
     }
 
+    /// Neither may be elected without the other, so they would wait for each other for ever.
+    @Test
+    void twoLeadersOfOneTermConflictBeforeTheirEntriesAreCommitted() {
+        var start = entry(3, 35).toBuilder();
+        var own = JoinResponse.newBuilder().addMilestones(start.setLeadership(7)).build();
+        var same = JoinResponse.newBuilder().addTermStarts(start.setLeadership(7)).build();
+        var other = JoinResponse.newBuilder().addTermStarts(start.setLeadership(8)).build();
+
+        assertThat(Survey.conflict(own, same)).isFalse();
+        assertThat(Survey.conflict(own, other)).isTrue();
+        assertThat(Survey.conflict(other, own)).isTrue();
+    }
+
     private static JoinResponse.Entry entry(long term, long index) {
         return Survey.entry(new EntryId(term, index));
     }
