@@ -3,6 +3,8 @@ package io.balsa.scenarios;
 import static java.net.http.HttpClient.Version.HTTP_1_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
@@ -23,7 +25,16 @@ import java.util.regex.Pattern;
 /// An HTTP client for one member. It neither retries nor fails over.
 public final class MemberHttpClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /// The keys of the store are names in `/state`.
+    private static final ObjectMapper JSON =
+            new ObjectMapper(
+                    JsonFactory.builder()
+                            .streamReadConstraints(
+                                    StreamReadConstraints.builder()
+                                            .maxNameLength(Integer.MAX_VALUE)
+                                            .build())
+                            .build());
 
     private final HttpClient client;
     private final String address;
