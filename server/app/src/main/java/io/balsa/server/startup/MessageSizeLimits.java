@@ -4,7 +4,7 @@ import io.balsa.raft.transport.TransportLimits;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.store.LargestEntry;
 
-/// The internal message size limits, What a member admits depends on its maximum request size. What
+/// The internal message size limits. What a member admits depends on its maximum request size. What
 /// it replicates depends on its heap alone, because other members may admit more ([LargestEntry]).
 final class MessageSizeLimits {
     /// The maximum overhead of a request, on top of its keys and values.

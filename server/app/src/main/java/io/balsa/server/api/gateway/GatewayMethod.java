@@ -33,7 +33,8 @@ record GatewayMethod<Q, A>(
 
     private static final Status TOO_MANY_STREAMS =
             Status.RESOURCE_EXHAUSTED.withDescription(
-                    "balsa: too many open streams and lock waiters for the member's memory: use another member");
+                    "balsa: too many open streams and lock waiters for the member's memory:"
+                            + " use another member");
 
     private static final String AUTHORIZATION = "authorization";
 

@@ -37,7 +37,8 @@ public final class LargestEntry {
             if (memory > 0 && bytes > bytes(memory)) {
                 return new RaftException.TooLarge(
                         ("request is too large: it has %d bytes, but member %s has memory for %d."
-                                        + " Send less, or raise its heap and limits.index_bytes_max")
+                                        + " Send less, or raise its heap and"
+                                        + " limits.index_bytes_max")
                                 .formatted(bytes, voter.getKey(), bytes(memory)));
             }
         }
