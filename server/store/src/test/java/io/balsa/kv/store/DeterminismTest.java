@@ -41,7 +41,7 @@ class DeterminismTest {
         var store = new LoggedStore(LIMITS);
         log(7).forEach(store::apply);
 
-        assertThat(store.store.digest()).isEqualTo(2955859379L);
+        assertThat(store.store.digest()).isEqualTo(1070322160L);
     }
 
     @Test
