@@ -47,12 +47,6 @@ public final class StartupWarnings {
                     + " peer_tls.cert_file, peer_tls.key_file and"
                     + " peer_tls.trusted_ca_file";
 
-    private static final String SHARED_CA =
-            "SHARED CA: the peer port trusts %s, a CA of clients, so a client with a certificate"
-                    + " can impersonate a member and modify all data. Use a separate CA for peers,"
-                    + " or set peer_tls.allowed_common_names (--peer-cert-allowed-cn) or"
-                    + " peer_tls.allowed_hosts (--peer-cert-allowed-hostname)";
-
     private StartupWarnings() {}
 
     public static void logAll(ServerConfig config, RaftNode<?> node) {
@@ -167,7 +161,15 @@ public final class StartupWarnings {
         return authorities(clients.files()).stream()
                 .filter(ca -> ofPeers.stream().anyMatch(each -> vouchesFor(each, ca)))
                 .findFirst()
-                .map(ca -> SHARED_CA.formatted(ca.getSubjectX500Principal()));
+                .map(StartupWarnings::sharedCaWarning);
+    }
+
+    private static String sharedCaWarning(X509Certificate ca) {
+        return ("SHARED CA: the peer port trusts %s, a CA of clients, so a client with a certificate"
+                        + " can impersonate a member and modify all data. Use a separate CA for peers,"
+                        + " or set peer_tls.allowed_common_names (--peer-cert-allowed-cn) or"
+                        + " peer_tls.allowed_hosts (--peer-cert-allowed-hostname)")
+                .formatted(ca.getSubjectX500Principal());
     }
 
     private static boolean vouchesFor(X509Certificate trusted, X509Certificate authority) {
