@@ -165,10 +165,11 @@ public final class StartupWarnings {
     }
 
     private static String sharedCaWarning(X509Certificate ca) {
-        return ("SHARED CA: the peer port trusts %s, a CA of clients, so a client with a certificate"
-                        + " can impersonate a member and modify all data. Use a separate CA for peers,"
-                        + " or set peer_tls.allowed_common_names (--peer-cert-allowed-cn) or"
-                        + " peer_tls.allowed_hosts (--peer-cert-allowed-hostname)")
+        return ("SHARED CA: the peer port trusts %s, a CA of clients, so a client with a"
+                        + " certificate can impersonate a member and modify all data. Use a"
+                        + " separate CA for peers, or set peer_tls.allowed_common_names"
+                        + " (--peer-cert-allowed-cn) or peer_tls.allowed_hosts"
+                        + " (--peer-cert-allowed-hostname)")
                 .formatted(ca.getSubjectX500Principal());
     }
 
