@@ -16,6 +16,8 @@ import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
 import io.balsa.server.net.limit.ClientPortLimits;
+import io.balsa.server.service.memory.Classification;
+import io.balsa.server.service.memory.Classification.Reserve;
 import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.request.CallClassifier;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
@@ -119,7 +121,7 @@ record ClientPortOpener(
                         return false;
                     }
                 };
-        var anyone = new CallClassifier.Classification("", false, CallClassifier.Reserve.NONE);
+        var anyone = new Classification("", false, Reserve.NONE);
         var tls = tls(_ -> {}, List.of(NettyTls.HTTP_1_1));
         var port =
                 parts.add(

@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNullElseGet;
 
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.service.memory.Account;
+import io.balsa.server.service.memory.Classification;
 import io.balsa.server.service.memory.MemoryBudget;
 import io.balsa.server.service.memory.Reservation;
-import io.balsa.server.service.request.CallClassifier.Classification;
 import io.balsa.server.service.request.RequestMemory;
 
 import org.jspecify.annotations.Nullable;

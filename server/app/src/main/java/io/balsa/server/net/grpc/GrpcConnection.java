@@ -5,7 +5,7 @@ import io.balsa.server.net.http2.Http2Output;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.net.limit.ReadThrottle;
-import io.balsa.server.service.request.CallClassifier.Classification;
+import io.balsa.server.service.memory.Classification;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Grpc;

@@ -1,12 +1,12 @@
 package io.balsa.server.net.limit;
 
 import io.balsa.server.service.memory.Account;
+import io.balsa.server.service.memory.Classification;
+import io.balsa.server.service.memory.Classification.Reserve;
 import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.memory.MemoryBudget;
 import io.balsa.server.service.memory.Reservation;
 import io.balsa.server.service.request.CallClassifier;
-import io.balsa.server.service.request.CallClassifier.Classification;
-import io.balsa.server.service.request.CallClassifier.Reserve;
 import io.balsa.server.service.request.Credentials;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.DuplexChannel;

@@ -1,7 +1,6 @@
 package io.balsa.server.service.memory;
 
-import io.balsa.server.service.request.CallClassifier.Classification;
-import io.balsa.server.service.request.CallClassifier.Reserve;
+import io.balsa.server.service.memory.Classification.Reserve;
 
 import java.util.List;
 

@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElseGet;
 
 import io.balsa.server.service.memory.Account;
+import io.balsa.server.service.memory.Classification;
+import io.balsa.server.service.memory.Classification.Reserve;
 import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.memory.Reservation;
-import io.balsa.server.service.request.CallClassifier.Classification;
-import io.balsa.server.service.request.CallClassifier.Reserve;
 
 import org.jspecify.annotations.Nullable;
 

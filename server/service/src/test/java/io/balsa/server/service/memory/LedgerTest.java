@@ -5,8 +5,7 @@ import static io.balsa.server.service.memory.Account.RESPONSES;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.server.service.request.CallClassifier.Classification;
-import io.balsa.server.service.request.CallClassifier.Reserve;
+import io.balsa.server.service.memory.Classification.Reserve;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
