@@ -55,7 +55,7 @@ class SurveyTest {
         assertThat(surveyOf(former).mayConflict(own, 4)).isFalse();
     }
 
-    /// Neither may be elected without the other, so they would wait for each other for ever.
+    /// Neither may be elected without the other, so they would wait for each other forever.
     @Test
     void twoLeadersOfOneTermConflictBeforeTheirEntriesAreCommitted() {
         var start = entry(3, 35).toBuilder();
