@@ -30,7 +30,7 @@ final class InteropServer {
                 var port =
                         new ClientPort(
                                 ClientPortLimits.defaults(),
-                                Ledger.ofHeap(),
+                                new Ledger(1 << 30),
                                 (_, _) -> trusted,
                                 new CallCounts())) {
             var service = TestServiceGrpc.bindService(new TestServiceImpl(timer));

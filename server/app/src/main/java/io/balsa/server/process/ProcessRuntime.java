@@ -32,7 +32,7 @@ public final class ProcessRuntime implements ServiceRuntime, Scheduler, AutoClos
     private static final long IDLE_SECONDS = 10;
 
     private final ScheduledThreadPoolExecutor timers;
-    private final Ledger memory = Ledger.ofHeap();
+    private final Ledger memory = Ledger.ofHeap(Runtime.getRuntime().maxMemory());
     private final List<ExecutorService> pools = new CopyOnWriteArrayList<>();
     private final ThreadRuntime lanes = new ThreadRuntime("service");
     private final SecureRandom random = new SecureRandom();

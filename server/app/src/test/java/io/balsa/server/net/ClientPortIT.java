@@ -37,7 +37,7 @@ class ClientPortIT {
                 fixture.keep(
                         new ClientPort(
                                 ClientPortLimits.defaults(),
-                                Ledger.ofHeap(),
+                                new Ledger(1 << 30),
                                 PortFixture.BY_ADDRESS,
                                 fixture.calls));
         var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);

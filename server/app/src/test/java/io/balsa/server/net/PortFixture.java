@@ -63,7 +63,7 @@ final class PortFixture implements AfterEachCallback {
     /// The calls of all its ports.
     final CallCounts calls = new CallCounts();
 
-    Ledger ledger = Ledger.ofHeap();
+    Ledger ledger = new Ledger(1 << 30);
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 

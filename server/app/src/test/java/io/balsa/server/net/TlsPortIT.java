@@ -189,7 +189,7 @@ class TlsPortIT {
         var port =
                 new ClientPort(
                         ClientPortLimits.defaults(),
-                        Ledger.ofHeap(),
+                        new Ledger(1 << 30),
                         PortFixture.BY_ADDRESS,
                         fixture.calls);
         return fixture.listen(port, new ClientPort.Handlers(services, handler), tls);

@@ -29,9 +29,9 @@ public final class Ledger {
         this.renewals = new Pool(bytesMax / RENEWALS_DIVISOR);
     }
 
-    /// A ledger of about a third of this JVM's heap.
-    public static Ledger ofHeap() {
-        return new Ledger(Runtime.getRuntime().maxMemory() / 100 * HEAP_PERCENT);
+    /// A ledger of about a third of a heap.
+    public static Ledger ofHeap(long heapBytes) {
+        return new Ledger(heapBytes / 100 * HEAP_PERCENT);
     }
 
     /// The budget of a call.

@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
 public final class TestRuntime
         implements ServiceRuntime, Scheduler, ServiceRuntime.Cpus, AutoCloseable {
     private final LongSupplier clock;
-    private final Ledger memory = Ledger.ofHeap();
+    private final Ledger memory = new Ledger(1 << 30);
     private final ScheduledExecutorService timers = Executors.newSingleThreadScheduledExecutor();
     private final List<ExecutorService> pools = new ArrayList<>();
 
