@@ -28,7 +28,7 @@ class UnreadLogIT {
     void servesAndExitsWhileItsLogIsBlocked() throws Exception {
         try (var member = start("--log-level=debug")) {
             var client = member.await("clients at ([^ ,]+)").group(1);
-            member.await("became leader");
+            member.await("ready to serve client requests");
             member.block(Files.writeString(directory.resolve("lines"), "\n".repeat(1 << 20)));
 
             for (var i = 0; i < CONNECTIONS; i++) {
