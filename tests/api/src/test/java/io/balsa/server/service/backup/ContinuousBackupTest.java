@@ -209,8 +209,8 @@ class ContinuousBackupTest {
         var _ = LeaseGrpc.newBlockingStub(channel(server)).leaseGrant(grant.build());
         var leased = PutRequest.newBuilder().setKey(copyFromUtf8("leased")).setLease(1);
         var _ = KVGrpc.newBlockingStub(channel(server)).put(leased.build());
-        var first = put(server, "k", "x".repeat(200));
-        var last = put(server, "k", "y".repeat(200));
+        var first = put(server, "k", "x".repeat(150));
+        var last = put(server, "k", "y".repeat(150));
         advanceSeconds(6);
 
         for (var revision : List.of(first - 1, first, last)) {
