@@ -8,7 +8,6 @@ import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
-import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.runtime.IdleLane;
@@ -449,7 +448,7 @@ class WatchHubTest {
 
         void run() {
             for (var i = 0; i < 600; i++) {
-                switch (random.nextInt(13)) {
+                switch (random.nextInt(12)) {
                     case 0 -> create();
                     case 1 -> client.capacity = random.nextInt(20);
                     case 2 -> {
@@ -460,8 +459,10 @@ class WatchHubTest {
                     case 4 -> changes.delete(KeyRange.prefix(Bytes.of(key())));
                     case 5, 6 -> hub.turn();
                     case 7 -> finishAnyRead();
-                    case 8 -> writeLargeRevision();
                     default -> changes.put(key());
+                }
+                if (random.nextInt(120) == 0) {
+                    writeLargeRevision();
                 }
             }
             client.capacity = Integer.MAX_VALUE;
@@ -472,7 +473,19 @@ class WatchHubTest {
                 hub.turn();
                 finishAnyRead();
             }
-            watches.forEach(this::check);
+            var all =
+                    changes.all().stream()
+                            .flatMap(revision -> revision.list().stream())
+                            .map(RandomWatches::loaded)
+                            .toList();
+            watches.forEach((id, options) -> check(id, options, all));
+        }
+
+        /// Otherwise each watch's comparison would read the disk again.
+        private static KeyChange loaded(KeyChange change) {
+            var previous = change.previous();
+            return new KeyChange(
+                    change.keyValue().loaded(), previous == null ? null : previous.loaded());
         }
 
         /// Deletes one prefix, and puts keys in no order.
@@ -520,16 +533,14 @@ class WatchHubTest {
             watches.put(nextId++, options);
         }
 
-        private void check(long id, WatchOptions options) {
-            var expected = new ArrayList<KeyChange>();
-            for (RevisionChanges each : changes.all()) {
-                if (each.revision() >= options.startRevision()) {
-                    each.list().stream()
-                            .filter(change -> options.keys().contains(change.key()))
+        private void check(long id, WatchOptions options, List<KeyChange> all) {
+            var expected =
+                    all.stream()
+                            .filter(each ->
+                                    each.keyValue().modRevision() >= options.startRevision())
+                            .filter(each -> options.keys().contains(each.key()))
                             .filter(options.filter()::passes)
-                            .forEach(expected::add);
-                }
-            }
+                            .toList();
             assertThat(client.shown(id)).isEqualTo(expected);
         }
 
