@@ -618,9 +618,8 @@
               <excludes>
                 <exclude>org.jspecify:*</exclude>
                 <exclude>org.slf4j:*</exclude>
-                <!-- Annotations for tools. -->
+                <!-- Annotations for tools, except those that javac warns about when they are missing. -->
                 <exclude>com.google.android:*</exclude>
-                <exclude>com.google.errorprone:*</exclude>
                 <exclude>com.google.j2objc:*</exclude>
                 <exclude>org.codehaus.mojo:*</exclude>
                 <exclude>com.google.code.findbugs:*</exclude>

@@ -69,6 +69,7 @@ python          | python openssl | tests/compatibility/python/run.sh
 etcd3gw         | python | tests/compatibility/etcd3gw/run.sh
 node            | npm openssl | tests/compatibility/node/run.sh
 patroni         | patroni postgres | tests/compatibility/patroni/run.sh
+install         | | maven install -DskipTests -Dmaven.install.skip
 java17          | jdk17 | tests/compatibility/java17/run.sh
 libraries       | jdk17 openssl | tests/compatibility/libraries/run.sh
 '
