@@ -2,7 +2,7 @@ package io.balsa.simulator.fault;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.balsa.kv.store.files.VersionFormat;
+import io.balsa.kv.store.model.VersionFormat;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.world.Choice;

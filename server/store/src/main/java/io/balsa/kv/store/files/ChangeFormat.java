@@ -1,12 +1,13 @@
 package io.balsa.kv.store.files;
 
-import static io.balsa.kv.store.files.VersionFormat.putNumber;
+import static io.balsa.kv.store.model.VersionFormat.putNumber;
 
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.StateHash;
 import io.balsa.kv.store.model.ValueAddress;
+import io.balsa.kv.store.model.VersionFormat;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

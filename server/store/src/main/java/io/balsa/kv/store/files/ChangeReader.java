@@ -1,14 +1,15 @@
 package io.balsa.kv.store.files;
 
 import static io.balsa.kv.store.files.ChangeFormat.HEADER_BYTES;
-import static io.balsa.kv.store.files.VersionFormat.readCount;
-import static io.balsa.kv.store.files.VersionFormat.readNumber;
+import static io.balsa.kv.store.model.VersionFormat.readCount;
+import static io.balsa.kv.store.model.VersionFormat.readNumber;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.ValueSource;
+import io.balsa.kv.store.model.VersionFormat;
 
 import java.io.IOException;
 import java.nio.BufferUnderflowException;

@@ -1,9 +1,9 @@
 package io.balsa.kv.store.mvcc;
 
-import io.balsa.kv.store.files.VersionFormat;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.ValueSource;
+import io.balsa.kv.store.model.VersionFormat;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,7 +1,6 @@
 package io.balsa.kv.store.snapshot;
 
 import io.balsa.kv.store.auth.AuthStateFormat;
-import io.balsa.kv.store.files.VersionFormat;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.LostChanges;
@@ -11,6 +10,7 @@ import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.ValueSource;
+import io.balsa.kv.store.model.VersionFormat;
 import io.balsa.kv.store.mvcc.HistorySize;
 import io.balsa.kv.store.mvcc.KeyVersion;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;

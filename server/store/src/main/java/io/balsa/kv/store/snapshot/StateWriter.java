@@ -1,11 +1,11 @@
 package io.balsa.kv.store.snapshot;
 
 import io.balsa.kv.store.auth.AuthStateFormat;
-import io.balsa.kv.store.files.VersionFormat;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.kv.store.model.Outcome;
 import io.balsa.kv.store.model.ValueAddress;
+import io.balsa.kv.store.model.VersionFormat;
 import io.balsa.kv.store.mvcc.KeyVersion;
 import io.balsa.kv.store.session.SessionState;
 import io.balsa.kv.store.session.Sessions;

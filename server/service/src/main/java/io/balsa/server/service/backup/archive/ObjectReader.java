@@ -2,9 +2,9 @@ package io.balsa.server.service.backup.archive;
 
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.AuthStateFormat;
-import io.balsa.kv.store.files.VersionFormat;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.VersionFormat;
 
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;

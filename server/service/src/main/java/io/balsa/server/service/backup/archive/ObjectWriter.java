@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.AuthStateFormat;
-import io.balsa.kv.store.files.VersionFormat;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.VersionFormat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;

@@ -1,8 +1,8 @@
 package io.balsa.server.service.backup.archive;
 
-import io.balsa.kv.store.files.VersionFormat;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.VersionFormat;
 
 import org.jspecify.annotations.Nullable;
 

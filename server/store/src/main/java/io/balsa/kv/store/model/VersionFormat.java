@@ -1,9 +1,6 @@
-package io.balsa.kv.store.files;
+package io.balsa.kv.store.model;
 
-import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KeyValue.StoredValue;
-import io.balsa.kv.store.model.ValueSource;
 
 import java.nio.ByteBuffer;
 
