@@ -13,6 +13,7 @@ import io.balsa.server.config.Settings.Bounds;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.net.limit.ClientPortLimits.KeepAlive;
 import io.balsa.server.net.limit.ClientPortLimits.Timeouts;
+import io.balsa.server.service.memory.HeapPart;
 import io.balsa.server.service.watch.WatchLimits;
 
 /// Reads the `limits` section.
@@ -22,11 +23,9 @@ final class LimitConfigReader {
     private static final int COUNT_MAX = 64 << 20;
     private static final int LEASES_MAX = 500_000;
 
-    /// The default limit of the index. A million keys and as many old versions fit in 512 MiB.
-    private static final int INDEX_HEAP_PERCENT = 50;
-
-    /// What a member needs besides its index, including the 19 MiB of a password hash.
-    private static final long RESERVED_HEAP_BYTES = 64 << 20;
+    /// The queues that share [HeapPart#REPLICATION]: the uncommitted, unapplied and cached entries,
+    /// those in flight to each of two followers, and the inbox, which counts twice.
+    private static final int QUEUES = 7;
 
     private final Settings settings;
 
@@ -85,10 +84,7 @@ final class LimitConfigReader {
     private Quota quota() {
         var bytes = bytesOrZero("store_bytes_max");
         var index = bytesOrZero("index_bytes_max");
-        var heap = Runtime.getRuntime().maxMemory();
-        var spare = Math.max(heap - RESERVED_HEAP_BYTES, heap / 4);
-        return new Quota(
-                bytes, index > 0 ? index : Math.min(spare, INDEX_HEAP_PERCENT * (heap / 100)));
+        return new Quota(bytes, index > 0 ? index : heapBytes(HeapPart.STATE));
     }
 
     /// 0 selects the default, which depends on the machine.
@@ -105,13 +101,14 @@ final class LimitConfigReader {
         var defaults = NodeLimits.DEFAULT;
         return new NodeLimits(
                 defaults.commandBytesMax(),
-                count("inbox_requests_max", defaults.inboxRequestsMax()),
-                bytes("inbox_request_bytes_max", defaults.inboxRequestBytesMax()),
-                count("inbox_messages_max", defaults.inboxMessagesMax()),
-                bytes("inbox_message_bytes_max", defaults.inboxMessageBytesMax()),
+                defaults.inboxRequestsMax(),
+                defaults.inboxRequestBytesMax(), // Their clients are charged for them.
+                defaults.inboxMessagesMax(),
+                // Messages that a leader has in flight should not be dropped.
+                2 * queueBytes(defaults.inboxMessageBytesMax() / 2),
                 count("reads_max", defaults.readsMax()),
-                heapBytes("entry_cache_bytes_max", defaults.entryCacheBytesMax()),
-                bytes("unapplied_bytes_max", defaults.unappliedBytesMax()),
+                queueBytes(defaults.entryCacheBytesMax()),
+                queueBytes(defaults.unappliedBytesMax()),
                 defaults.requestTimeoutNanos());
     }
 
@@ -119,13 +116,14 @@ final class LimitConfigReader {
         return (int) limit(key, defaultValue, COUNT_MAX);
     }
 
-    /// A limit whose default is lower in a small heap.
-    long heapBytes(String key, long defaultValue) {
-        return bytes(key, Math.min(defaultValue, Runtime.getRuntime().maxMemory() / 16));
+    /// The size of a queue of log entries: the library's default, or less in a small heap. An empty
+    /// queue takes an entry of any size.
+    static long queueBytes(long defaultBytes) {
+        return Math.min(heapBytes(HeapPart.REPLICATION) / QUEUES, defaultBytes);
     }
 
-    long bytes(String key, long defaultValue) {
-        return limit(key, defaultValue, BYTES_MAX);
+    static long heapBytes(HeapPart part) {
+        return part.bytes(Runtime.getRuntime().maxMemory());
     }
 
     private long limit(String key, long defaultValue, long max) {

@@ -96,9 +96,9 @@ final class RaftConfigReader {
                                 defaults.messageBytesMax(),
                                 positive("max_payload_bytes", PAYLOAD_BYTES_MAX)),
                 sizes.count("in_flight_messages_max", defaults.inFlightMessagesMax()),
-                sizes.heapBytes("in_flight_bytes_max", defaults.inFlightBytesMax()),
-                sizes.count("uncommitted_entries_max", (int) defaults.uncommittedEntriesMax()),
-                sizes.bytes("uncommitted_bytes_max", defaults.uncommittedBytesMax()));
+                LimitConfigReader.queueBytes(defaults.inFlightBytesMax()),
+                defaults.uncommittedEntriesMax(),
+                LimitConfigReader.queueBytes(defaults.uncommittedBytesMax()));
     }
 
     private RaftOptions options() {

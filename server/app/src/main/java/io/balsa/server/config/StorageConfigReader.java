@@ -6,6 +6,7 @@ import io.balsa.kv.store.StoreOptions;
 import io.balsa.server.config.ServerConfig.LogKind;
 import io.balsa.server.config.ServerConfig.Storage;
 import io.balsa.server.config.Settings.Bounds;
+import io.balsa.server.service.memory.HeapPart;
 
 import org.jspecify.annotations.Nullable;
 
@@ -54,8 +55,7 @@ final class StorageConfigReader {
         var heapBytes = Runtime.getRuntime().maxMemory();
         var cache = new Bounds(0, heapBytes / 2, "cache_bytes cannot be negative");
         var file = new Bounds(1, FILE_BYTES_MAX, "file_bytes must be greater than 0");
-        // A small heap cannot spare the default.
-        var cacheBytes = Math.min(defaults.cacheBytes(), heapBytes / 8);
+        var cacheBytes = Math.min(defaults.cacheBytes(), HeapPart.CACHE.bytes(heapBytes));
         return defaults.withCacheBytes(settings.number("storage.cache_bytes", cacheBytes, cache))
                 .withFileBytes(settings.number("storage.file_bytes", defaults.fileBytes(), file));
     }

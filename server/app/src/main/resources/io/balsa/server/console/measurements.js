@@ -25,6 +25,8 @@ export const SERIES = {
     entries_behind: {title: 'Apply lag', unit: 'entries', text: count, steps: WHOLE_STEPS},
     watches: {title: 'Watches', text: count, steps: WHOLE_STEPS},
     heap_bytes: {title: 'Heap in use', text: size, steps: BYTE_STEPS},
+    state_memory_percent: {title: 'Memory for keys and leases', unit: '% used', text: rounded},
+    clients_memory_percent: {title: 'Memory for clients', unit: '% used', text: rounded},
     term: {title: 'Raft term', text: count, steps: WHOLE_STEPS},
 };
 

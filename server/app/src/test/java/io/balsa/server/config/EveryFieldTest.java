@@ -27,6 +27,7 @@ import io.balsa.server.config.ServerConfig.Storage;
 import io.balsa.server.service.backup.BackupLocation;
 import io.balsa.server.service.backup.BackupSettings;
 import io.balsa.server.service.backup.archive.RestoreTarget;
+import io.balsa.server.service.memory.HeapPart;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,16 +63,13 @@ class EveryFieldTest {
                         transfer_timeout_ms = 10
                         [limits]
                         in_flight_messages_max = 1
-                        in_flight_bytes_max = 2
-                        uncommitted_entries_max = 3
-                        uncommitted_bytes_max = 4
                         """);
 
         assertThat(config.raft())
                 .isEqualTo(
                         new Raft(
                                 new Timing(500_000_000, 3_000_000_000L, 3_500_000_000L),
-                                new Limits(300, 2000, 1, 2, 3, 4),
+                                limits(300, 2000, 1),
                                 new RaftOptions(7, 0.05, new RaftOptions.Retention(0, 9), 8),
                                 1052672,
                                 PeerProtocol.HTTP,
@@ -150,33 +148,34 @@ class EveryFieldTest {
     }
 
     @Test
-    void readsTheQueueLimits() throws Exception {
-        var config =
-                parse(
-                        """
-                        [limits]
-                        inbox_requests_max = 1
-                        inbox_request_bytes_max = 2
-                        inbox_messages_max = 3
-                        inbox_message_bytes_max = 4
-                        reads_max = 5
-                        entry_cache_bytes_max = 6
-                        unapplied_bytes_max = 7
-                        """);
+    void readsTheLimitOfReads() throws Exception {
+        assertThat(parse("[limits]\nreads_max = 5").limits().member().readsMax()).isEqualTo(5);
+    }
 
-        var defaults = NodeLimits.DEFAULT;
-        assertThat(config.limits().member())
-                .isEqualTo(
-                        new NodeLimits(
-                                defaults.commandBytesMax(),
-                                1,
-                                2,
-                                3,
-                                4,
-                                5,
-                                6,
-                                7,
-                                defaults.requestTimeoutNanos()));
+    @Test
+    void theQueuesOfEntriesFitTheirPartOfTheHeap() throws Exception {
+        var config = parse("");
+        var member = config.limits().member();
+        var leader = config.raft().limits();
+
+        assertThat(
+                        member.inboxMessageBytesMax()
+                                + member.entryCacheBytesMax()
+                                + member.unappliedBytesMax()
+                                + leader.uncommittedBytesMax()
+                                + 2 * leader.inFlightBytesMax())
+                .isLessThanOrEqualTo(LimitConfigReader.heapBytes(HeapPart.REPLICATION));
+    }
+
+    /// The other limits depend on the heap.
+    private static Limits limits(int entries, int bytes, int inFlight) {
+        return new Limits(
+                entries,
+                bytes,
+                inFlight,
+                LimitConfigReader.queueBytes(Limits.DEFAULT.inFlightBytesMax()),
+                Limits.DEFAULT.uncommittedEntriesMax(),
+                LimitConfigReader.queueBytes(Limits.DEFAULT.uncommittedBytesMax()));
     }
 
     @Test
@@ -245,14 +244,17 @@ class EveryFieldTest {
         var config = parse("");
 
         var second = 1_000_000_000L;
-        assertThat(config.raft().limits()).isEqualTo(Limits.DEFAULT);
+        assertThat(config.raft().limits()).isEqualTo(limits(4_096, 1 << 20, 128));
         assertThat(config.raft().options()).isEqualTo(RaftOptions.DEFAULT);
         assertThat(config.raft().segmentBytes()).isEqualTo(SegmentedLog.SEGMENT_BYTES);
         assertThat(config.raft().leadershipTransfer())
                 .isEqualTo(new LeadershipTransfer(true, 2 * second));
         assertThat(config.raft().repairsData()).isTrue();
         assertThat(config.raft().checksContracts()).isFalse();
-        assertThat(config.limits().member()).isEqualTo(NodeLimits.DEFAULT);
+        assertThat(config.limits().member())
+                .usingRecursiveComparison()
+                .ignoringFields("inboxMessageBytesMax", "entryCacheBytesMax", "unappliedBytesMax")
+                .isEqualTo(NodeLimits.DEFAULT);
         assertThat(config.snapshots().transfer()).isEqualTo(SnapshotTransferLimits.DEFAULT);
         assertThat(config.snapshots().policy())
                 .isEqualTo(new SnapshotPolicy(100_000, 256 << 20, 3_600 * second));

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 
 /// How much space a store takes, and whether it may take more. Sizes are logical and limits are
@@ -30,6 +31,7 @@ public final class StoreSpace {
     private long authBytes;
     private boolean rejectsPuts;
     private volatile @Nullable Problem noSpace;
+    private final AtomicLong latestIndexBytes = new AtomicLong();
     private volatile @Nullable MemberId fullMember;
 
     /// The key count and size of the latest key-values.
@@ -59,6 +61,11 @@ public final class StoreSpace {
                 + store.keyAndHistoryHeapBytes()
                 + store.leases().heapBytes()
                 + authBytes;
+    }
+
+    /// The [#indexBytes] after a recent command. Thread-safe.
+    public long recentIndexBytes() {
+        return latestIndexBytes.getOpaque();
     }
 
     void setAuthBytes(long bytes) {
@@ -158,6 +165,7 @@ public final class StoreSpace {
     void compareWithQuota() {
         var sizeBytes = sizeBytes();
         var indexBytes = indexBytes();
+        latestIndexBytes.setOpaque(indexBytes);
         var reached = 0;
         MemberId member = null;
         Problem problem = null;

@@ -95,7 +95,12 @@ public final class ClientConnection {
         this.port = port;
         this.owner = new Classification(address, false, Reserve.NONE);
         this.input = budget(Account.INPUT, owner).reservation();
-        channel.closeFuture().addListener(_ -> input.end());
+        port.memory().ledger().addConnections(1);
+        channel.closeFuture()
+                .addListener(_ -> {
+                    input.end();
+                    port.memory().ledger().addConnections(-1);
+                });
         this.throttle = new ReadThrottle(port.pauses(), owner);
         channel.pipeline().addFirst(throttle);
         var admitted = port.connections().admit(address, throttle::disconnect);

@@ -1,5 +1,8 @@
 package io.balsa.server.net.limit;
 
+import io.balsa.server.service.memory.HeapPart;
+import io.balsa.server.service.memory.Ledger;
+
 import java.util.concurrent.TimeUnit;
 
 /// The limits of the client port.
@@ -61,9 +64,10 @@ public record ClientPortLimits(
     }
 
     /// Messages up to 2 MiB, a little more than etcd's 1.5 MiB, so that everything that etcd
-    /// accepts is accepted. The connections' allowances take at most a sixteenth of the heap.
+    /// accepts is accepted. Connections are limited by their part of the heap.
     public static ClientPortLimits defaults() {
-        var affordable = Runtime.getRuntime().maxMemory() / 16 / ALLOWANCE_BYTES;
+        var heapBytes = Runtime.getRuntime().maxMemory();
+        var affordable = HeapPart.CONNECTIONS.bytes(heapBytes) / Ledger.CONNECTION_BYTES;
         return new ClientPortLimits(
                 (int) Math.min(CONNECTIONS_MAX, affordable),
                 1_000_000,

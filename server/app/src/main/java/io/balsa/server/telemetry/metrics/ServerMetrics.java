@@ -16,8 +16,6 @@ import io.balsa.server.net.grpc.CallCounts;
 import io.balsa.server.net.http.HttpRoutes;
 import io.balsa.server.service.health.HealthMonitor;
 import io.balsa.server.service.member.Member;
-import io.balsa.server.service.memory.Account;
-import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.RequestListener;
 import io.balsa.server.service.store.RequestListener.Access;
@@ -35,7 +33,6 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -131,7 +128,11 @@ public final class ServerMetrics implements AutoCloseable {
                 new EtcdMetrics.Sources(
                         peers, calls, httpMeters::responses, etcdSnapshots, isExtensive);
         etcdMetrics.set(new EtcdMetrics(member, sources));
-        bindMemory(member.environment().runtime().memory());
+        new MemoryMeters(registry, recent)
+                .bind(
+                        member.environment().runtime().memory(),
+                        member.store()::stateHeapBytes,
+                        () -> member.upkeep().statistics().cacheBytes());
         bindRecent(node);
         bindWatches(member.watches()::statistics);
         if (member.backups() != null) {
@@ -139,24 +140,6 @@ public final class ServerMetrics implements AutoCloseable {
         }
         recent.start(member.health()::exchangeSamples, member.environment().runtime());
         revisionTimes.start(member.store(), member.environment().runtime());
-    }
-
-    private void bindMemory(Ledger ledger) {
-        Gauge.builder("balsa_client_memory_limit_bytes", ledger::bytesMax)
-                .description("memory that all clients together may make the member hold")
-                .register(registry);
-        for (var account : Account.values()) {
-            var tags = Tags.of("account", account.name().toLowerCase(Locale.ROOT));
-            Gauge.builder("balsa_client_memory_bytes", () -> ledger.used(account))
-                    .description("memory that clients make the member hold")
-                    .tags(tags)
-                    .register(registry);
-            FunctionCounter.builder(
-                            "balsa_client_memory_shortages", ledger, it -> it.shortages(account))
-                    .description("times that a client could not get memory at once")
-                    .tags(tags)
-                    .register(registry);
-        }
     }
 
     private void bindRecent(RaftNode<LazyResult> node) {

@@ -68,10 +68,6 @@ final class StorageMeters {
                 "storage_pinned_bytes",
                 "deleted files that readers hold open",
                 () -> upkeep.statistics().pinnedBytes());
-        gauge(
-                "storage_cache_bytes",
-                "heap used by cached values",
-                () -> upkeep.statistics().cacheBytes());
         counter(
                 "storage_cache_misses",
                 "values read from disk",

@@ -1,8 +1,12 @@
 package io.balsa.server.service.memory;
 
+import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.server.service.memory.Classification.Reserve;
 
+import org.slf4j.LoggerFactory;
+
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// The memory of all clients of one member: one total, which is charged before memory is allocated.
 /// Thread-safe.
@@ -13,25 +17,31 @@ import java.util.List;
 ///
 /// Lease renewals have a total of their own, so that no other work can make a lease expire.
 public final class Ledger {
-    private static final int HEAP_PERCENT = 28;
-    private static final int RENEWALS_DIVISOR = 5;
+    /// The memory of an idle connection, and of the allowance that it has to itself.
+    public static final int CONNECTION_BYTES = 12 << 10;
+
+    private static final int RENEWALS_DIVISOR = 8;
 
     private final Pool ordinary;
     private final Pool renewals;
+    private final AtomicInteger connections = new AtomicInteger();
+    private final RateLimitedLog refusals =
+            RateLimitedLog.everyMinute(LoggerFactory.getLogger(Ledger.class));
 
     private record Owner(Object owner, boolean isTrusted) {}
 
     private record Connection(Owner owner, Object connection) {}
 
-    /// @param bytesMax for ordinary work; lease renewals get a fifth of that in addition
+    /// @param bytesMax for ordinary work; lease renewals get an eighth of that in addition
     public Ledger(long bytesMax) {
         this.ordinary = new Pool(bytesMax);
         this.renewals = new Pool(bytesMax / RENEWALS_DIVISOR);
     }
 
-    /// A ledger of about a third of a heap.
+    /// The ledger that fits [HeapPart#CLIENTS].
     public static Ledger ofHeap(long heapBytes) {
-        return new Ledger(heapBytes / 100 * HEAP_PERCENT);
+        var total = HeapPart.CLIENTS.bytes(heapBytes);
+        return new Ledger(total / (RENEWALS_DIVISOR + 1) * RENEWALS_DIVISOR);
     }
 
     /// The budget of a call.
@@ -61,13 +71,25 @@ public final class Ledger {
         return ordinary.shortages(account) + renewals.shortages(account);
     }
 
-    /// The beginning of an error message.
+    /// Counts connections that have opened, or closed if `change` is negative.
+    public void addConnections(int change) {
+        connections.addAndGet(change);
+    }
+
+    /// The bytes that open connections hold of [HeapPart#CONNECTIONS].
+    public long connectionBytes() {
+        return (long) connections.get() * CONNECTION_BYTES;
+    }
+
+    /// Logs a refusal, and returns the beginning of its error message.
     ///
     /// @param what a plural, such as "the watches"
     public String exceededBy(String what) {
-        return ("%s of this client exceed its share of the member's memory for clients (%d MiB,"
-                        + " which grows with the heap)")
-                .formatted(what, bytesMax() >> 20);
+        var limit =
+                "its share of the member's memory for clients (%d MiB, which grows with the heap)"
+                        .formatted(bytesMax() >> 20);
+        refusals.warn(what, "refused a client, because %s exceed %s".formatted(what, limit));
+        return "%s of this client exceed %s".formatted(what, limit);
     }
 
     /// The number of owners and connections that hold something.

@@ -411,6 +411,11 @@ public final class ReplicatedStore {
                 .thenRun(catchUp::onCurrent);
     }
 
+    /// An upper bound of the heap that the replicated state takes.
+    public long stateHeapBytes() {
+        return store.space().recentIndexBytes();
+    }
+
     /// What this member's store has executed since startup.
     public StoreCounters counters() {
         return store.counters();
