@@ -19,8 +19,10 @@ public sealed interface Response<A> {
     ///
     /// @param result must be released afterwards
     /// @param heapBytes what `result` holds until then
+    /// @param keyBytes what it shares with the index
     /// @param message called on a worker
-    record Large<A>(StoreResult result, long heapBytes, Supplier<LazyMessage> message)
+    record Large<A>(
+            StoreResult result, long heapBytes, long keyBytes, Supplier<LazyMessage> message)
             implements Response<A> {}
 
     /// Responds to a request of the store. Both functions must describe the same message.
@@ -30,6 +32,11 @@ public sealed interface Response<A> {
             Function<StoreResult, LazyMessage> large) {
         return request.mapUnlessLarge(
                 result -> new Whole<>(whole.apply(result)),
-                result -> new Large<>(result, result.heapBytes(), () -> large.apply(result)));
+                result ->
+                        new Large<>(
+                                result,
+                                result.heapBytes(),
+                                result.keyBytes(),
+                                () -> large.apply(result)));
     }
 }

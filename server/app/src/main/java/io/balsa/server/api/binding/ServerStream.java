@@ -1,6 +1,9 @@
 package io.balsa.server.api.binding;
 
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
 import io.balsa.server.net.grpc.GrpcCalls;
+import io.balsa.server.net.large.MessageSink;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.ServiceRuntime;
@@ -17,6 +20,9 @@ import java.util.stream.Stream;
 /// The response stream of a gRPC call. Any thread may use it, but only one at a time may send.
 /// Messages sent after the client has disconnected are dropped.
 public final class ServerStream<A> {
+    /// Clients cannot refill much of the store in this time.
+    private static final long CHARGE_INTERVAL_NANOS = 100_000_000;
+
     private final Call call;
     private final ServerCall<?, A> grpc;
     private final ServerCallStreamObserver<A> client;
@@ -112,11 +118,39 @@ public final class ServerStream<A> {
         try {
             var release = sink.reserve(response.heapBytes());
             var message = Stream.generate(response.message()).limit(1).iterator();
-            return new LargeMessageSender(call, sink, message, timeoutNanos)
-                    .start()
-                    .whenComplete((_, _) -> release.run());
+            var sending = new LargeMessageSender(call, sink, message, timeoutNanos).start();
+            var refusal = new CompletableFuture<Throwable>();
+            chargeFreedKeys(response, sink, 0, sending, refusal);
+            return sending.whenComplete((_, _) -> release.run())
+                    .exceptionallyCompose(other -> failedFuture(refusal.getNow(other)));
         } catch (StatusException full) {
-            return CompletableFuture.failedFuture(full);
+            return failedFuture(full);
+        }
+    }
+
+    /// Keys that are deleted and compacted no longer count against the quota. So the client pays
+    /// for them from then on, or loses its response.
+    private void chargeFreedKeys(
+            Response.Large<A> response,
+            MessageSink sink,
+            long charged,
+            CompletableFuture<?> sending,
+            CompletableFuture<Throwable> refusal) {
+        var pin = response.result().pin();
+        if (pin == null || sending.isDone()) {
+            return;
+        }
+        var freed = Math.min(response.keyBytes(), pin.freedIndexBytes());
+        try {
+            if (freed > charged) {
+                var release = sink.reserve(freed - charged);
+                var _ = sending.whenComplete((_, _) -> release.run());
+            }
+            Runnable next = () -> chargeFreedKeys(response, sink, freed, sending, refusal);
+            call.runtime().scheduler().schedule(next, CHARGE_INTERVAL_NANOS);
+        } catch (StatusException full) {
+            refusal.complete(full);
+            call.cancel();
         }
     }
 

@@ -23,7 +23,7 @@ public interface MessageSink {
         return Unpooled.buffer(bytes);
     }
 
-    /// Charges the client for memory that is held until it has read a response.
+    /// Charges the client for memory that is held until it has read a response. Thread-safe.
     ///
     /// @return releases the memory
     /// @throws StatusException if the client has exhausted its share

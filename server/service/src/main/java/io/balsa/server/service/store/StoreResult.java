@@ -28,12 +28,14 @@ import java.util.List;
 ///
 /// @param at the entry of a write; for a read, its term with index 0
 /// @param result never [KvResult.Rejected], which is a [RequestFailure]
-/// @param pin keeps the values of a large result readable; null if all are in memory
+/// @param pin keeps the values of a large result readable; null for any other
 public record StoreResult(EntryId at, KvResult result, @Nullable Pin pin) {
     private static final int SMALL_BYTES_MAX = 64 << 10;
 
-    /// The heap size of a key-value without its key, which the index shares, and its value.
-    private static final int REFERENCE_BYTES = 80;
+    /// Two pieces of a large response are in memory at a time. A piece has at least one key-value.
+    private static final int PIECE_BYTES = 512 << 10;
+
+    private static final int ARRAY_BYTES = 24;
 
     /// Encoding a key-value or a result costs about as much as copying this many bytes.
     private static final int PART_BYTES = 400;
@@ -59,18 +61,30 @@ public record StoreResult(EntryId at, KvResult result, @Nullable Pin pin) {
     }
 
     private static boolean isLarge(KvResult result) {
-        return cost(result) > ValueLoading.LOADED_BYTES_MAX && ValueLoading.sum(result, _ -> 1) > 1;
+        return cost(result) > ValueLoading.LOADED_BYTES_MAX && ValueLoading.count(result) > 1;
     }
 
     public boolean isWrite() {
         return at.index() != 0;
     }
 
-    /// About how much memory it holds.
+    /// About how much memory it holds, without the keys that it shares with the index.
     public long heapBytes() {
-        var values = ValueLoading.sum(result, KeyValue::valueSize);
-        return ValueLoading.sum(result, _ -> REFERENCE_BYTES)
-                + (values > ValueLoading.LOADED_BYTES_MAX ? 0 : values);
+        return ValueLoading.heapBytes(result);
+    }
+
+    /// About how much memory its response takes at most, until the client has read it.
+    public long responseBytes() {
+        if (!isLarge()) {
+            return cost(result);
+        }
+        var meanBytes = ValueLoading.sum(result, KeyValue::bytes) / ValueLoading.count(result);
+        return heapBytes() + 2 * Math.max(PIECE_BYTES, meanBytes + PART_BYTES);
+    }
+
+    /// The memory of all its keys.
+    public long keyBytes() {
+        return ValueLoading.sum(result, keyValue -> ARRAY_BYTES + keyValue.key().size());
     }
 
     /// No more values will be read.
@@ -86,10 +100,9 @@ public record StoreResult(EntryId at, KvResult result, @Nullable Pin pin) {
         return isLarge(result) ? result : ValueLoading.all(result);
     }
 
-    /// Hands `taken` to a large result whose values are not in memory, and otherwise closes it.
+    /// Hands `taken` to a large result, and otherwise closes it.
     StoreResult keepingIfLarge(Pin taken) {
-        if (isLarge()
-                && ValueLoading.sum(result, KeyValue::valueSize) > ValueLoading.LOADED_BYTES_MAX) {
+        if (isLarge()) {
             return new StoreResult(at, result, taken);
         }
         taken.close();

@@ -3,6 +3,7 @@ package io.balsa.kv.store.files;
 import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// Keeps values readable: every value that the store has while a pin is held stays on disk until
@@ -11,8 +12,19 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class Pin implements AutoCloseable {
     private final AtomicReference<@Nullable AtomicInteger> count;
 
-    Pin(AtomicInteger count) {
+    private final AtomicLong freed;
+    private final long freedBefore;
+
+    Pin(AtomicInteger count, AtomicLong freed) {
         this.count = new AtomicReference<>(count);
+        this.freed = freed;
+        this.freedBefore = freed.get();
+    }
+
+    /// How much of the index the store has freed since this pin was taken. A result shares its keys
+    /// with the index, so it may now be alone in holding that many bytes of them.
+    public long freedIndexBytes() {
+        return freed.get() - freedBefore;
     }
 
     /// Idempotent.

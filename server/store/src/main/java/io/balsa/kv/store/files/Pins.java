@@ -6,11 +6,16 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Epoch-based reclamation of files. A retired file has been deleted from the directory, but stays
 /// open until every [Pin] that is older than its retirement has been closed. Thread-safe.
 final class Pins {
     private final Deque<Epoch> ended = new ConcurrentLinkedDeque<>();
+
+    /// Since the store was opened; see [Pin#freedIndexBytes].
+    final AtomicLong freedIndexBytes = new AtomicLong();
+
     private volatile Epoch current = new Epoch();
 
     /// The time between two retirements.
@@ -26,7 +31,7 @@ final class Pins {
             var pins = current.pins;
             pins.incrementAndGet();
             if (pins == current.pins) {
-                return new Pin(pins);
+                return new Pin(pins, freedIndexBytes);
             }
             pins.decrementAndGet();
         }

@@ -394,6 +394,11 @@ public final class RevisionFiles implements ValueSource, Closeable {
         return pins.pin();
     }
 
+    /// See [Pin#freedIndexBytes].
+    public void onIndexFreed(long bytes) {
+        pins.freedIndexBytes.addAndGet(bytes);
+    }
+
     boolean isDamaged() {
         return files.stream().anyMatch(RevisionFile::isDamaged);
     }

@@ -28,7 +28,7 @@ public final class KeyValue {
 
     private static final VarHandle CACHE_POSITION = cachePositionHandle();
 
-    private static final ValueSource LOST =
+    static final ValueSource LOST =
             new ValueSource() {
                 @Override
                 public void read(KeyValue keyValue, ByteBuffer target) {
@@ -263,6 +263,11 @@ public final class KeyValue {
         } else {
             requireNonNull(source).read(this, target);
         }
+    }
+
+    /// Null if it holds its value.
+    @Nullable ValueSource source() {
+        return source;
     }
 
     /// Whether the log has declared the value lost.

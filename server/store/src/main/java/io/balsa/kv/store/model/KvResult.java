@@ -24,7 +24,7 @@ public sealed interface KvResult extends LazyResult {
     /// @param previous the deleted key-values in key order, if requested
     record DeleteResult(long revision, long deleted, List<KeyValue> previous) implements KvResult {
         public DeleteResult {
-            previous = List.copyOf(previous);
+            previous = KeyValueList.immutable(previous);
         }
     }
 
@@ -44,7 +44,7 @@ public sealed interface KvResult extends LazyResult {
     record RangeResult(long revision, List<KeyValue> keyValues, boolean more, long count)
             implements KvResult {
         public RangeResult {
-            keyValues = List.copyOf(keyValues);
+            keyValues = KeyValueList.immutable(keyValues);
         }
     }
 

@@ -32,9 +32,9 @@ public final class ValueLoading {
     private ValueLoading() {}
 
     /// The result with its values if they are few and cached. Otherwise a deferred result, which
-    /// loads them unless they exceed [#LOADED_BYTES_MAX]. Never reads the disk itself.
+    /// loads them if it [#isLoadable]. Never reads the disk itself.
     public static LazyResult of(LazyResult lazy) {
-        if (lazy instanceof KvResult result) {
+        if (lazy instanceof KvResult result && count(result) <= KeyValueList.OBJECTS_MAX) {
             var bytes = valueBytes(result);
             var cached =
                     bytes == 0
@@ -46,7 +46,7 @@ public final class ValueLoading {
         }
         return new LazyResult.Deferred(() -> {
             var result = lazy.result();
-            return valueBytes(result) > LOADED_BYTES_MAX ? result : all(result);
+            return isLoadable(result) ? all(result) : packed(result);
         });
     }
 
@@ -55,17 +55,55 @@ public final class ValueLoading {
         return valueBytes(result) == 0 ? result : requireNonNull(map(result, KeyValue::loaded));
     }
 
+    /// Whether the values of a result are few enough to be held in memory.
+    private static boolean isLoadable(KvResult result) {
+        return count(result) <= KeyValueList.OBJECTS_MAX && valueBytes(result) <= LOADED_BYTES_MAX;
+    }
+
+    /// About how much memory a result of [#of] holds, without the keys, which the index shares.
+    public static long heapBytes(KvResult result) {
+        return sumOfLists(result, KeyValueList::heapBytes)
+                + (isLoadable(result) ? valueBytes(result) : 0);
+    }
+
+    /// The apply thread has no time to pack what a deletion returns.
+    private static KvResult packed(KvResult result) {
+        return switch (result) {
+            case DeleteResult(var revision, var deleted, var previous) -> {
+                var list = new KeyValueList();
+                list.addAll(previous);
+                yield new DeleteResult(revision, deleted, list);
+            }
+            case TxnResult(var revision, var succeeded, var results) ->
+                    new TxnResult(
+                            revision,
+                            succeeded,
+                            results.stream().map(ValueLoading::packed).toList());
+            default -> result;
+        };
+    }
+
     private static long valueBytes(KvResult result) {
         return sum(result, KeyValue::valueSize);
     }
 
+    /// The number of key-values in a result.
+    public static long count(KvResult result) {
+        return sumOfLists(result, List::size);
+    }
+
     /// A sum over all key-values of a result.
     public static long sum(KvResult result, ToLongFunction<KeyValue> term) {
+        return sumOfLists(result, keyValues -> sum(keyValues, term));
+    }
+
+    private static long sumOfLists(KvResult result, ToLongFunction<List<KeyValue>> term) {
         return switch (result) {
-            case PutResult(_, var previous) -> previous == null ? 0 : term.applyAsLong(previous);
-            case DeleteResult delete -> sum(delete.previous(), term);
-            case RangeResult range -> sum(range.keyValues(), term);
-            case TxnResult txn -> sum(txn.results(), each -> sum(each, term));
+            case PutResult(_, var previous) ->
+                    previous == null ? 0 : term.applyAsLong(List.of(previous));
+            case DeleteResult delete -> term.applyAsLong(delete.previous());
+            case RangeResult range -> term.applyAsLong(range.keyValues());
+            case TxnResult txn -> sum(txn.results(), each -> sumOfLists(each, term));
             case AuthResult _, CompactResult _, LeaseResult _, SettingResult _, Rejected _ -> 0;
         };
     }

@@ -213,8 +213,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     /// incrementally, and the disk space is freed in the background.
     public void compact(long revision) {
         compactedRevision = revision;
-        history.compact(revision);
-        historySize.compact(revision);
+        compactHistory();
         log.compact(
                 new Revisions(
                         this.revision, revision, Math.max(revision, log.compactedRevision())));
@@ -245,9 +244,15 @@ public final class MvccStore implements LeaseCommands.Keys {
     private void continueAt(Revisions next) {
         revision = next.last();
         compactedRevision = next.compacted();
+        compactHistory();
+        log.reset(next);
+    }
+
+    private void compactHistory() {
+        var before = historySize.indexBytes();
         history.compact(compactedRevision);
         historySize.compact(compactedRevision);
-        log.reset(next);
+        files.onIndexFreed(before - historySize.indexBytes());
     }
 
     /// Commits the next revisions of another store, which must continue the history of this one.
@@ -319,6 +324,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     /// Empties the index, to restore it. Readers of the [KeyChangeLog] see the old content until
     /// [#finishRestore].
     public void beginRestore() {
+        files.onIndexFreed(keyAndHistoryHeapBytes());
         leases.clear();
         latest.clear();
         history.clear();

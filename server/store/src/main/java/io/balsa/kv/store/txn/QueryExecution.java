@@ -82,7 +82,9 @@ public final class QueryExecution {
     private KvResult run(Operation query) {
         if (query instanceof RangeQuery range) {
             var problem = view.problem(range);
-            return problem == null ? read(range) : new Rejected(view.revision(), problem);
+            return problem == null
+                    ? RangeExecution.execute(view.at(range, budget), range, view.revision(), budget)
+                    : new Rejected(view.revision(), problem);
         }
         var branch = ChosenBranch.of((Txn) query, view.latest(), budget);
         var problem = problem(branch);
@@ -112,6 +114,6 @@ public final class QueryExecution {
     }
 
     private KvResult read(RangeQuery query) {
-        return RangeExecution.execute(view.at(query, budget), query, view.revision(), budget);
+        return RangeExecution.executeInTxn(view.at(query, budget), query, view.revision(), budget);
     }
 }

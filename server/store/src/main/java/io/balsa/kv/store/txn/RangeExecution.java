@@ -1,7 +1,9 @@
 package io.balsa.kv.store.txn;
 
+import io.balsa.kv.store.index.LatestKeyValues;
 import io.balsa.kv.store.index.OrderedKeyValues;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KeyValueList;
 import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.RangeQuery.Order;
@@ -19,6 +21,9 @@ import java.util.PriorityQueue;
 
 /// Executes range queries.
 final class RangeExecution {
+    /// With a higher limit, all keys are sorted, because [#best] holds its keys as objects.
+    private static final int SELECTED_KEYS_MAX = 10_000;
+
     private RangeExecution() {}
 
     /// A cheap upper bound on the keys that a query reads. Bytes that are compared count as keys
@@ -79,22 +84,37 @@ final class RangeExecution {
             return new RangeResult(revision, List.of(), false, count);
         }
         var limit = query.limit() > 0 ? query.limit() : Long.MAX_VALUE;
-        var sorted =
-                limit >= count || cutsBeforeSorting(query)
+        var found =
+                cutsBeforeSorting(query)
                         ? first(keyValues, query, limit, budget)
-                        : best(keyValues, query, limit, budget);
-        var more = sorted.size() > limit;
-        var page = more ? sorted.subList(0, (int) limit) : sorted;
-        if (query.projection() == Projection.KEYS) {
-            page.replaceAll(KeyValue::withoutValue);
+                        : limit < Math.min(count, SELECTED_KEYS_MAX)
+                                ? best(keyValues, query, limit, budget)
+                                : first(keyValues, query, Long.MAX_VALUE, budget);
+        var page = new KeyValueList();
+        for (var i = 0; i < Math.min(found.size(), limit); i++) {
+            var keyValue = found.get(i);
+            page.add(query.projection() == Projection.KEYS ? keyValue.withoutValue() : keyValue);
         }
-        return new RangeResult(revision, page, more, count);
+        return new RangeResult(revision, page, found.size() > limit, count);
+    }
+
+    /// Like [#execute], for one of many ranges in a transaction. Key-values that the index does not
+    /// share are packed, because together they may be many more than the store has.
+    static RangeResult executeInTxn(
+            OrderedKeyValues keyValues, RangeQuery query, long revision, WorkBudget budget) {
+        var result = execute(keyValues, query, revision, budget);
+        if ((query.projection() == Projection.KEYS || !(keyValues instanceof LatestKeyValues))
+                && result.keyValues() instanceof KeyValueList list
+                && list.size() > 1) {
+            list.pack();
+        }
+        return result;
     }
 
     /// The first `limit + 1` key-values by key, sorted afterwards.
     private static List<KeyValue> first(
             OrderedKeyValues keyValues, RangeQuery query, long limit, WorkBudget budget) {
-        var found = new ArrayList<KeyValue>();
+        var found = new KeyValueList();
         keyValues.scan(
                 query.keys(),
                 keyValue -> {
@@ -103,10 +123,7 @@ final class RangeExecution {
                     }
                     return found.size() <= limit && budget.chargeKeys(1);
                 });
-        if (!isInKeyOrder(query.sort())) {
-            found.sort(order(query.sort()));
-        }
-        return found;
+        return isInKeyOrder(query.sort()) ? found : found.sorted(order(query.sort()));
     }
 
     /// The first `limit + 1` key-values in the requested order, selected with a bounded heap.

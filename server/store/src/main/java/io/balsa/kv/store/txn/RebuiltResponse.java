@@ -5,6 +5,7 @@ import io.balsa.kv.store.index.OrderedKeyValues.Visitor;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KeyValueList;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.DeleteResult;
 import io.balsa.kv.store.model.KvResult.PutResult;
@@ -111,7 +112,7 @@ public final class RebuiltResponse {
 
     private DeleteResult delete(DeleteRange delete) {
         var count = nextNumber();
-        var previous = new ArrayList<KeyValue>();
+        var previous = new KeyValueList();
         if (count > 0) {
             if (delete.previous() && isReadable(before)) {
                 new Written(WorkBudget.unlimited()).scan(delete.keys(), previous::add);
@@ -126,7 +127,7 @@ public final class RebuiltResponse {
             return new RangeResult(revision(), List.of(), false, 0);
         }
         var keyValues = query.revision() > 0 ? view.at(query, budget) : new Written(budget);
-        return RangeExecution.execute(keyValues, query, revision(), budget);
+        return RangeExecution.executeInTxn(keyValues, query, revision(), budget);
     }
 
     private boolean isReadable(long revision) {

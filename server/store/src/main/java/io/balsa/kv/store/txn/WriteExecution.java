@@ -133,11 +133,13 @@ public final class WriteExecution {
         var now = store.now();
         if (RangeExecution.keysToRead(now.at(query, budget), query)
                 <= QueryExecution.QUICK_KEYS_MAX) {
-            return RangeExecution.execute(now.at(query, budget), query, now.revision(), budget);
+            return RangeExecution.executeInTxn(
+                    now.at(query, budget), query, now.revision(), budget);
         }
         var frozen = store.freeze();
         return new LazyResult.Deferred(() ->
-                RangeExecution.execute(frozen.at(query, budget), query, frozen.revision(), budget));
+                RangeExecution.executeInTxn(
+                        frozen.at(query, budget), query, frozen.revision(), budget));
     }
 
     private void count(Counter operation) {
