@@ -120,9 +120,11 @@ class StorageBugsTest {
     void findsAnIntactFileThatStaysMarkedAsDamaged() throws Exception {
         BUGS.assertFound(
                 PlantedBug.inService(
-                        "a file that was unreadable is never read again",
+                        "a single member never reads a file again that was unreadable",
                         "upkeep/Repair",
-                        new Change("files.recheck()", "statistics.damaged()")),
+                        new Change(
+                                "files.recheck()",
+                                "others().isEmpty() ? List.of() : files.recheck()")),
                 DamageIsRepaired.class);
     }
 

@@ -25,27 +25,33 @@ public final class JoinersGetTheirOwnId implements Property {
 
     public void onJoined(SimulatedServer machine, Identity learned) {
         joins.add(new Join(machine, learned));
-        check(); // Two processes with one id would break the simulated network first.
+        // Two processes with one id would break the simulated network first. But the history hears
+        // of a new id through a listener, which the leader's response can overtake.
+        if (history.latest().members().contains(learned.member())) {
+            check(joins.getLast());
+        }
     }
 
     @Override
     public void check() {
-        for (var join : joins) {
-            var config = join.machine.config();
-            var address = config.node().advertised().toString();
-            var added =
-                    history.entries().stream()
-                            .flatMap(entry -> entry.membership().addresses().entrySet().stream())
-                            .filter(member -> member.getValue().equals(address))
-                            .map(member -> member.getKey())
-                            .distinct()
-                            .toList();
-            if (!added.equals(List.of(join.learned.member()))) {
-                world.fail(
-                        getClass(),
-                        "the process at %s became %s, but was added as %s"
-                                .formatted(address, join.learned, added));
-            }
+        joins.forEach(this::check);
+    }
+
+    private void check(Join join) {
+        var config = join.machine.config();
+        var address = config.node().advertised().toString();
+        var added =
+                history.entries().stream()
+                        .flatMap(entry -> entry.membership().addresses().entrySet().stream())
+                        .filter(member -> member.getValue().equals(address))
+                        .map(member -> member.getKey())
+                        .distinct()
+                        .toList();
+        if (!added.equals(List.of(join.learned.member()))) {
+            world.fail(
+                    getClass(),
+                    "the process at %s became %s, but was added as %s"
+                            .formatted(address, join.learned, added));
         }
     }
 }
