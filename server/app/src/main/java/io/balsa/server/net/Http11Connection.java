@@ -218,9 +218,11 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
                 }
             }
             if (message instanceof HttpContent part && request != null) {
-                request.add(part);
+                request.add(part, this::pauseWhileWaiting);
                 if (part instanceof LastHttpContent) {
                     respond(context, request);
+                } else if (request.isWaiting()) {
+                    pauseWhileWaiting();
                 }
             }
         } catch (HttpRejection wrong) {
@@ -228,6 +230,12 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         } finally {
             ReferenceCountUtil.release(message);
         }
+    }
+
+    /// Reads a body only while it has memory.
+    private void pauseWhileWaiting() {
+        var isWaiting = state == State.READING && request != null && request.isWaiting();
+        client.throttle().setReading(!isWaiting && pipelined.isEmpty());
     }
 
     private void respond(ChannelHandlerContext context, PartialHttpRequest arrived) {
@@ -395,7 +403,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             }
             rejectIfMayNotWait(context);
         }
-        client.throttle().setReading(true);
+        pauseWhileWaiting();
     }
 
     /// Pipelined requests hold memory, and the response ahead of them, such as a watch, may take

@@ -94,12 +94,12 @@ final class Http2Request implements Http2Exchange {
     public boolean onData(ByteBuf data) {
         try {
             if (arriving != null) {
-                arriving.add(new DefaultHttpContent(data));
+                arriving.add(new DefaultHttpContent(data), () -> output.resumeInput(stream));
             }
         } catch (HttpRejection wrong) {
             reject(wrong.response());
         }
-        return true;
+        return arriving == null || !arriving.isWaiting();
     }
 
     @Override
@@ -133,8 +133,8 @@ final class Http2Request implements Http2Exchange {
         }
         var encoded = HttpResponses.encoded(response, isHead);
         var bytes = STREAM_BYTES + response.body().remaining();
-        request.release();
         var memory = client.reserve(request.responses(), bytes);
+        request.release();
         if (memory != null) {
             return () -> {
                 client.throttle().penalize(request.isPenalty(encoded.status().code()) ? 1 : 0);

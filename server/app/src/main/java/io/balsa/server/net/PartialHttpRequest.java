@@ -19,6 +19,7 @@ import io.balsa.server.service.memory.Classification;
 import io.balsa.server.service.memory.MemoryBudget;
 import io.balsa.server.service.memory.Reservation;
 import io.balsa.server.service.request.Credentials;
+import io.balsa.server.service.request.RequestMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpContent;
@@ -29,6 +30,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 import java.util.LinkedHashMap;
@@ -41,12 +43,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /// A request whose head has arrived, and whose body may still be arriving.
-final class PartialHttpRequest {
+final class PartialHttpRequest implements RequestMemory {
     /// The approximate memory of a head, and of each of its headers, in addition to their
     /// characters.
     private static final int HEAD_BYTES = 512;
 
     private static final int HEADER_BYTES = 160;
+
+    private static final int GOOD_PART_BYTES = 8 << 10;
 
     /// Rejections that a client can provoke indefinitely.
     private static final Set<Integer> REJECTIONS = Set.of(400, 401, 403, 429, 503);
@@ -67,10 +71,17 @@ final class PartialHttpRequest {
     /// Replaces `memoryReservation` for a long-lived request.
     private final Reservation openCallReservation;
 
+    /// For what arrives of the body while it waits for its memory.
+    private final Reservation inputReservation;
+
+    private final MemoryBudget responses;
+
     /// The announced size of the body, or else the largest that is allowed.
     private final int bodyBytesMax;
 
     private ByteBuf body = Unpooled.EMPTY_BUFFER;
+    private boolean isBodyReserved;
+    private boolean isWaiting;
 
     /// Parses the head.
     ///
@@ -99,6 +110,8 @@ final class PartialHttpRequest {
         var announced = HttpUtil.getContentLength(head, (long) limits.httpBodyBytesMax());
         checkBodyBytes(announced);
         this.bodyBytesMax = (int) announced;
+        this.responses = client.budget(Account.RESPONSES, owner);
+        this.inputReservation = client.budget(Account.INPUT, owner).reservation();
         this.openCallReservation = client.budget(Account.STREAMS, owner).reservation();
         var reserved = client.reserve(client.budget(Account.REQUESTS, owner), bytes(head));
         if (reserved == null) {
@@ -136,7 +149,7 @@ final class PartialHttpRequest {
 
     /// The budget for its response.
     MemoryBudget responses() {
-        return client.budget(Account.RESPONSES, owner);
+        return responses;
     }
 
     /// Whether memory is so low that the request must arrive within the current read.
@@ -146,18 +159,24 @@ final class PartialHttpRequest {
 
     /// Releases the request's memory, after its response or when it is abandoned.
     void release() {
-        memoryReservation.release();
+        memoryReservation.end();
+        inputReservation.release();
         openCallReservation.release();
+        responses.settle();
     }
 
-    /// Converts the request to a long-lived one that retains only `bodyBytes` of its body.
-    ///
-    /// @return false if the budget for open calls is exhausted
-    private boolean stayOpen(long bodyBytes) {
+    @Override
+    public @Nullable CompletableFuture<?> prepayResponse(long bytes) {
+        return responses.prepay(bytes);
+    }
+
+    @Override
+    public boolean stayOpen(long bodyBytes) {
         if (!openCallReservation.resize(bytes(head) + bodyBytes)) {
             return false;
         }
-        memoryReservation.release();
+        memoryReservation.end();
+        inputReservation.release();
         return true;
     }
 
@@ -180,14 +199,15 @@ final class PartialHttpRequest {
 
     /// Adds the next part of the body.
     ///
+    /// @param onMemory runs on the event loop when it no longer [#isWaiting]
     /// @throws HttpRejection if it violates HTTP or exceeds a limit
-    void add(HttpContent received) throws HttpRejection {
+    void add(HttpContent received, Runnable onMemory) throws HttpRejection {
         if (received.decoderResult().isFailure()) {
             throw malformed(received.decoderResult().cause());
         }
         var part = received.content();
         if (part.isReadable()) {
-            grow((long) body.readableBytes() + part.readableBytes());
+            grow((long) body.readableBytes() + part.readableBytes(), onMemory);
             body.writeBytes(part);
         }
     }
@@ -224,7 +244,7 @@ final class PartialHttpRequest {
                         client.address(),
                         client.tlsSession(),
                         lost,
-                        this::stayOpen,
+                        this,
                         this::reserveResponse);
         var whole = body.nioBuffer();
         body = Unpooled.EMPTY_BUFFER;
@@ -252,15 +272,45 @@ final class PartialHttpRequest {
         return headers;
     }
 
-    /// A body takes memory as its bytes arrive, not when its length is announced.
-    private void grow(long neededBytes) throws HttpRejection {
+    /// Whether the body has no memory yet, so that the client should be held back.
+    boolean isWaiting() {
+        return isWaiting;
+    }
+
+    /// A body takes memory as its bytes arrive, not when its length is announced. As with gRPC, a
+    /// trusted client that has sent a good part gets the memory for all of it, or waits for that.
+    private void grow(long neededBytes, Runnable onMemory) throws HttpRejection {
         checkBodyBytes(neededBytes);
-        if (neededBytes > body.capacity()) {
-            var capacity = (int) max(neededBytes, min(2 * neededBytes, bodyBytesMax));
-            if (!memoryReservation.add(capacity - body.capacity())) {
-                throw new HttpRejection(503, memory.requestsFull());
-            }
-            body = Unpooled.buffer(capacity, capacity).writeBytes(body);
+        if (neededBytes >= GOOD_PART_BYTES && isTrusted() && !isBodyReserved) {
+            reserveBody(onMemory);
+        }
+        if (neededBytes <= body.capacity()) {
+            return;
+        }
+        var capacity = (int) max(neededBytes, min(2 * neededBytes, bodyBytesMax));
+        if (isWaiting
+                ? !inputReservation.resize(capacity)
+                : !isBodyReserved && !memoryReservation.add(capacity - body.capacity())) {
+            throw new HttpRejection(503, memory.requestsFull());
+        }
+        body = Unpooled.buffer(capacity, capacity).writeBytes(body);
+    }
+
+    private void reserveBody(Runnable onMemory) throws HttpRejection {
+        var more = bodyBytesMax - body.capacity();
+        isBodyReserved = true;
+        if (memoryReservation.addLasting(more)) {
+            return;
+        }
+        Runnable resume =
+                () -> {
+                    isWaiting = false;
+                    inputReservation.release();
+                    onMemory.run();
+                };
+        isWaiting = memoryReservation.addLater(more, client.eventLoop(), resume);
+        if (!isWaiting) {
+            throw new HttpRejection(503, memory.requestsFull());
         }
     }
 

@@ -2,6 +2,7 @@ package io.balsa.server.net;
 
 import static io.balsa.server.net.MemoryLimitsIT.await;
 import static io.balsa.server.net.PortFixture.echo;
+import static io.grpc.Status.Code.RESOURCE_EXHAUSTED;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -55,9 +56,8 @@ class FairSharingIT {
     @ValueSource(strings = {"", "mallory"})
     void silentStreamsLeaveCapacityForOtherOwnersAndForRenewals(String attacker) throws Exception {
         var port = port(echo(), 4 * MIB);
-        openStreams(port, attacker, EchoService.FOREVER);
 
-        fixture.awaitShortage();
+        assertThat(openStreams(port, attacker, EchoService.FOREVER)).isEqualTo(RESOURCE_EXHAUSTED);
         assertThat(stream(grpc(port, attacker), EchoService.RENEW, "a")).isEqualTo("OK a");
         assertThat(stream(grpc(port, "alice"), EchoService.FOREVER, "a")).isEqualTo("OK a");
     }
@@ -66,9 +66,8 @@ class FairSharingIT {
     @ValueSource(strings = {"", "mallory"})
     void silentRenewalsLeaveCapacityForThoseOfOtherOwners(String attacker) throws Exception {
         var port = port(echo(), 4 * MIB);
-        openStreams(port, attacker, EchoService.RENEW);
 
-        fixture.awaitShortage();
+        assertThat(openStreams(port, attacker, EchoService.RENEW)).isEqualTo(RESOURCE_EXHAUSTED);
         assertThat(stream(grpc(port, "alice"), EchoService.RENEW, "a")).isEqualTo("OK a");
     }
 
@@ -93,17 +92,20 @@ class FairSharingIT {
         var port = port(echo(), 4 * MIB);
         var deaf = withToken(fixture.grpc(port, 1), "mallory");
         var text = "x".repeat(100_000);
-        for (var i = 0; i < 50; i++) {
+        var first = new CompletableFuture<Status.Code>();
+        while (fixture.ledger.shortages(Account.RESPONSES) == 0) {
+            var held = fixture.ledger.used(Account.RESPONSES);
             var call = deaf.newCall(method, CallOptions.DEFAULT);
-            call.start(new ClientCall.Listener<>() {}, new Metadata());
+            call.start(ending(first), new Metadata());
             call.sendMessage(text);
-            var sentBytes = (i + 1L) * text.length();
             await(
-                    "it has arrived",
-                    () -> fixture.calls.receivedBytes() >= sentBytes || fixture.hasHadShortage());
+                    "its response is held or refused",
+                    () ->
+                            fixture.ledger.used(Account.RESPONSES) > held
+                                    || fixture.ledger.shortages(Account.RESPONSES) > 0);
         }
 
-        fixture.awaitShortage();
+        assertThat(first.get(60, SECONDS)).isEqualTo(Status.Code.UNAVAILABLE);
         assertThat(stream(grpc(port, "alice"), method, text + text)).startsWith("OK x");
     }
 
@@ -112,13 +114,14 @@ class FairSharingIT {
     void requestsThatNeverEndLeaveCapacityForOtherOwnersAndForProbes(String attacker)
             throws Exception {
         var port = port(echo(), 8 * MIB);
+        var sockets = new ArrayList<Socket>();
         for (var bytes : new int[] {300_000, 30_000, 3_000}) {
-            for (var i = 0; i < 15; i++) {
-                send(port, head("POST /", attacker, bytes) + "x".repeat(bytes - 1));
+            for (var i = 0; i < 30; i++) {
+                sockets.add(send(port, head("POST /", attacker, bytes) + "x".repeat(bytes - 1)));
             }
         }
 
-        fixture.awaitShortage();
+        assertThat(PortFixture.firstResponse(sockets)).startsWith("HTTP/1.1 503 ");
         assertThat(status(send(port, head("GET /", attacker, 0)))).isEqualTo("200");
         assertThat(EchoService.say(grpc(port, "alice"), "x".repeat(200_000))).hasSize(200_000);
     }
@@ -218,14 +221,16 @@ class FairSharingIT {
                                 Http2Frames.of(Http2Frames.DATA, 0, 1, new byte[16_000]), 15_000));
     }
 
-    /// Five connections with more idle streams than the budget allows.
-    private void openStreams(
-            ClientPort port, String token, MethodDescriptor<String, String> method) {
+    /// Opens five connections with more idle streams than the budget allows, and returns the status
+    /// of the first that ends.
+    private Status.Code openStreams(
+            ClientPort port, String token, MethodDescriptor<String, String> method)
+            throws Exception {
+        var first = new CompletableFuture<Status.Code>();
         for (var connection = 0; connection < 5; connection++) {
             var channel = grpc(port, token);
             for (var i = 0; i < 130; i++) {
-                channel.newCall(method, CallOptions.DEFAULT)
-                        .start(new ClientCall.Listener<>() {}, new Metadata());
+                channel.newCall(method, CallOptions.DEFAULT).start(ending(first), new Metadata());
             }
         }
         await(
@@ -233,6 +238,16 @@ class FairSharingIT {
                 () ->
                         fixture.calls.methods().stream().mapToLong(CallCounts.Method::started).sum()
                                 == 650);
+        return first.get(60, SECONDS);
+    }
+
+    private static ClientCall.Listener<String> ending(CompletableFuture<Status.Code> end) {
+        return new ClientCall.Listener<>() {
+            @Override
+            public void onClose(Status status, Metadata trailers) {
+                end.complete(status.getCode());
+            }
+        };
     }
 
     /// Sends messages on a new stream. Returns its status code and the responses.

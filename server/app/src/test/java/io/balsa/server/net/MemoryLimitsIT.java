@@ -5,6 +5,7 @@ import static io.balsa.server.net.PortFixture.echo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.net.http.HttpResponse.BodyHandlers.discarding;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedStage;
@@ -17,6 +18,7 @@ import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.service.memory.Account;
+import io.balsa.server.service.memory.Classification;
 import io.balsa.server.service.memory.Ledger;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -31,9 +33,15 @@ import io.netty.channel.embedded.EmbeddedChannel;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,19 +64,43 @@ class MemoryLimitsIT {
 
     /// An owner's share of ten mebibytes holds three large requests.
     @Test
-    void rejectsLargeRequestsOverTheBudgetAndServesSmallOnes() throws Exception {
+    void slowsLargeBodiesOverTheBudgetAndServesSmallOnes() throws Exception {
         var port = port(echo(), 10 * MIB);
         var first = allButTheEnd(port);
         allButTheEnd(port);
         allButTheEnd(port);
 
-        assertThat(fixture.exchange(port, head(MIB) + "x".repeat(MIB - 1)))
-                .startsWith("HTTP/1.1 503 ")
-                .contains("the requests in progress");
+        var fourth = fixture.http().sendAsync(post(port), BodyHandlers.ofString());
+        fixture.awaitShortage(Account.REQUESTS);
         assertThat(fixture.exchange(port, SMALL)).startsWith("HTTP/1.1 200 ").endsWith("small");
+        assertThat(fourth).isNotDone();
 
         first.close();
-        awaitCapacity(port);
+        assertThat(fourth.get(60, TimeUnit.SECONDS).body()).hasSize(MIB);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void servesABurstOfLargeBodies(HttpClient.Version version) throws Exception {
+        var port = port(_ -> completedStage(HttpResponse.text(200, "")), 16 * MIB);
+        var client = fixture.keep(HttpClient.newBuilder().version(version).build());
+        client.send(HttpRequest.newBuilder(PortFixture.uri(port, "/")).build(), discarding());
+        var others = new Classification("others", true, Classification.Reserve.NONE);
+        var held = fixture.ledger.budget(Account.REQUESTS, others, "").reservation();
+        assertThat(held.add(5 * MIB)).isTrue();
+
+        var calls =
+                Stream.generate(() -> client.sendAsync(post(port), discarding()))
+                        .limit(16)
+                        .toList();
+
+        assertThat(calls).allMatch(call -> call.join().statusCode() == 200);
+    }
+
+    private static HttpRequest post(ClientPort port) {
+        return HttpRequest.newBuilder(PortFixture.uri(port, "/"))
+                .POST(BodyPublishers.ofString("x".repeat(MIB)))
+                .build();
     }
 
     /// Each of them is small, and together they would take the last byte.
@@ -95,11 +127,15 @@ class MemoryLimitsIT {
     void countsHeadsThatNeverEnd() throws Exception {
         var port = port(echo(), 2 * MIB);
         var start = "GET / HTTP/1.1\r\nHost: x\r\nX: " + "x".repeat(15_000) + "\r\n";
+        var sockets = new ArrayList<Socket>();
         for (var i = 0; i < 80; i++) {
-            fixture.socket(port).getOutputStream().write(start.getBytes(ISO_8859_1));
+            sockets.add(fixture.socket(port));
+            sockets.getLast().getOutputStream().write(start.getBytes(ISO_8859_1));
         }
 
-        fixture.awaitShortage();
+        assertThat(PortFixture.firstResponse(sockets))
+                .startsWith("HTTP/1.1 503 ")
+                .contains("the requests in progress");
         assertThat(fixture.exchange(port, SMALL)).startsWith("HTTP/1.1 200 ");
     }
 
@@ -199,7 +235,7 @@ class MemoryLimitsIT {
         await("the port knows", () -> fixture.calls.cancelled() == 2);
         var next = say(channel, text, 1).getFirst();
 
-        fixture.awaitShortage();
+        fixture.awaitShortage(Account.REQUESTS);
         assertThat(turn.getNumberOfDependents()).isEqualTo(2);
         turn.complete(null);
         assertThat(next.get(60, TimeUnit.SECONDS)).isEqualTo(text);
@@ -214,7 +250,7 @@ class MemoryLimitsIT {
         var text = "x".repeat(MIB);
         var calls = new ArrayList<>(say(greedy, text, 32));
         await("the service has some", () -> turn.getNumberOfDependents() == 20);
-        fixture.awaitShortage();
+        fixture.awaitShortage(Account.REQUESTS);
 
         calls.addAll(say(greedy, "small", 1));
         calls.addAll(say(fixture.grpc(port), text, 1));
@@ -385,6 +421,24 @@ class MemoryLimitsIT {
         assertThat(fixture.exchange(port, SMALL)).startsWith("HTTP/1.1 200 ");
     }
 
+    /// More connections do not get an owner more than its share, which is 109 of them.
+    @Test
+    void limitsTheCallsThatStayOpenAcrossTheConnectionsOfAnOwner() throws Exception {
+        var port = port(echo(), MIB);
+        var channels = Stream.generate(() -> fixture.grpc(port)).limit(15).toList();
+        var calls = new ArrayList<ListenableFuture<String>>();
+
+        for (var i = 0; i < 150; i++) {
+            var call = channels.get(i % 15).newCall(EchoService.NEVER, CallOptions.DEFAULT);
+            calls.add(ClientCalls.futureUnaryCall(call, ""));
+        }
+
+        await(
+                "each waits or was rejected",
+                () -> done(calls) + fixture.ledger.used(Account.STREAMS) / 4_096 == 150);
+        assertThat(150 - done(calls)).isBetween(100L, 109L);
+    }
+
     private static long done(List<ListenableFuture<String>> calls) {
         return calls.stream().filter(ListenableFuture::isDone).count();
     }
@@ -397,7 +451,7 @@ class MemoryLimitsIT {
                     if (request.body().remaining() < 10) {
                         return completedStage(HttpResponse.text(200, "small"));
                     }
-                    assertThat(request.connection().stayOpen().test(0)).isTrue();
+                    assertThat(request.connection().memory().stayOpen(0)).isTrue();
                     waiting.incrementAndGet();
                     return new CompletableFuture<>();
                 };
@@ -418,15 +472,6 @@ class MemoryLimitsIT {
         socket.getOutputStream().write((head(MIB) + "x".repeat(MIB - 1)).getBytes(ISO_8859_1));
         await("it has arrived", () -> fixture.ledger.used(Account.REQUESTS) > before + MIB);
         return socket;
-    }
-
-    /// A disconnect is noticed with a short delay.
-    private void awaitCapacity(ClientPort port) throws IOException {
-        var deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-        var request = head(MIB).replace("\r\n\r\n", "\r\nConnection: close\r\n\r\n");
-        while (!fixture.exchange(port, request + "x".repeat(MIB)).startsWith("HTTP/1.1 200 ")) {
-            assertThat(System.nanoTime()).as("capacity is available again").isLessThan(deadline);
-        }
     }
 
     private static String head(int bodyBytes) {

@@ -35,7 +35,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.concurrent.locks.LockSupport;
 
 /// A client port on any free port, with clients that are closed when the test ends.
 final class PortFixture implements AfterEachCallback {
@@ -74,12 +74,22 @@ final class PortFixture implements AfterEachCallback {
     }
 
     /// Waits until some client has not got the memory that it wanted.
-    void awaitShortage() {
-        MemoryLimitsIT.await("memory is short", this::hasHadShortage);
+    void awaitShortage(Account account) {
+        MemoryLimitsIT.await("memory is short", () -> ledger.shortages(account) > 0);
     }
 
-    boolean hasHadShortage() {
-        return Stream.of(Account.values()).anyMatch(account -> ledger.shortages(account) > 0);
+    /// Everything from the first of these connections that gets a response, and is then closed.
+    static String firstResponse(List<Socket> sockets) throws IOException {
+        var deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SOCKET_MILLIS_MAX);
+        while (System.nanoTime() < deadline) {
+            for (var socket : sockets) {
+                if (socket.getInputStream().available() > 0) {
+                    return new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
+                }
+            }
+            LockSupport.parkNanos(1_000_000);
+        }
+        throw new AssertionError("no connection got a response");
     }
 
     ClientPort port(HttpHandler handler) throws IOException {

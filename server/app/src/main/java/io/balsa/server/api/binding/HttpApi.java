@@ -84,7 +84,7 @@ public record HttpApi(HttpRoutes routes, Pipeline pipeline, ErrorFormat errors) 
                                         http.headers(),
                                         http.connection().session(),
                                         http.connection().client()),
-                                connection.stayOpen()::test,
+                                connection.memory(),
                                 connection.eventLoop(),
                                 false));
         var _ = connection.lost().thenRun(call::cancel);

@@ -62,7 +62,7 @@ record GatewayMethod<Q, A>(
             HttpRequest http, List<Q> requests, CallerContext caller) {
         var method = definition.getMethodDescriptor();
         if (!method.getType().serverSendsOneMessage()
-                && !http.connection().stayOpen().test(http.body().remaining())) {
+                && !http.connection().memory().stayOpen(http.body().remaining())) {
             return completedFuture(GatewayErrors.response(TOO_MANY_STREAMS));
         }
         InProcessCall.Client<A> client =

@@ -85,7 +85,7 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
         this.connection = connection;
         this.requests = new ArrayDeque<>(requests);
         this.client = client;
-        this.memory = Context.current().withValue(GrpcCalls.MEMORY, connection.stayOpen()::test);
+        this.memory = Context.current().withValue(GrpcCalls.MEMORY, connection.memory());
     }
 
     /// Calls the service. Must run on the event loop.

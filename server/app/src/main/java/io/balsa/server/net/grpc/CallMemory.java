@@ -28,6 +28,7 @@ final class CallMemory {
     private final long callBytes;
     private final boolean isAdmitted;
     private final Reservation request;
+    private final MemoryBudget responseBudget;
     private final Reservation responses;
 
     // Guarded by this.
@@ -43,7 +44,8 @@ final class CallMemory {
         this.client = client;
         this.owner = owner;
         this.isStream = isStream;
-        this.responses = responseBudget().reservation();
+        this.responseBudget = client.budget(Account.RESPONSES, owner);
+        this.responses = responseBudget.reservation();
         var requests = client.budget(Account.REQUESTS, owner);
         var first = client.reserve(requests, isStream ? 0 : callBytes);
         this.request = requireNonNullElseGet(first, requests::reservation);
@@ -61,7 +63,7 @@ final class CallMemory {
     }
 
     MemoryBudget responseBudget() {
-        return client.budget(Account.RESPONSES, owner);
+        return responseBudget;
     }
 
     /// See [RequestMemory#stayOpen].
@@ -101,6 +103,7 @@ final class CallMemory {
     synchronized void releaseRequest() {
         isReleased = true;
         request.end();
+        responseBudget.settle();
         if (open != null) {
             open.end();
         }

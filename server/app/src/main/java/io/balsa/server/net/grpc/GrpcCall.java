@@ -38,6 +38,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /// One gRPC call on an HTTP/2 stream, as its service sees it.
@@ -331,6 +332,11 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
     }
 
     // ---- The response ----
+
+    @Override
+    public @Nullable CompletableFuture<?> prepayResponse(long bytes) {
+        return memory.responseBudget().prepay(bytes);
+    }
 
     @Override
     public synchronized void sendHeaders(Metadata headers) {

@@ -1,5 +1,7 @@
 package io.balsa.server.net.http;
 
+import io.balsa.server.service.request.RequestMemory;
+
 import org.jspecify.annotations.Nullable;
 
 import java.net.SocketAddress;
@@ -7,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
-import java.util.function.LongPredicate;
 
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -19,8 +20,7 @@ import javax.net.ssl.SSLSession;
 /// @param session null without TLS
 /// @param lost completes on the event loop if the connection closes before the whole response has
 ///   been sent
-/// @param stayOpen declares that the response may take long, even days, and how many bytes of the
-///   request are retained. Returns false if the budget for open calls is exhausted
+/// @param memory what the request and its response are charged
 /// @param reserve reserves bytes from the client's response budget, and returns an idempotent task
 ///   that releases them; empty if the budget is exhausted
 public record HttpConnection(
@@ -28,7 +28,7 @@ public record HttpConnection(
         @Nullable SocketAddress client,
         @Nullable SSLSession session,
         CompletableFuture<Void> lost,
-        LongPredicate stayOpen,
+        RequestMemory memory,
         LongFunction<Optional<Runnable>> reserve) {
 
     /// Whether the client presented a certificate, which TLS has then verified.

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.net.ssl.SSLSession;
@@ -136,6 +137,10 @@ public final class ClientConnection {
         if (channel instanceof DuplexChannel socket && socket.isActive()) {
             var _ = socket.shutdownOutput();
         }
+    }
+
+    public Executor eventLoop() {
+        return channel.eventLoop();
     }
 
     public PortMemory memory() {

@@ -1,6 +1,11 @@
 package io.balsa.server.service.memory;
 
+import io.balsa.server.service.memory.Pool.Grant;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /// The memory that one connection of one owner may use for one purpose. Thread-safe.
 public final class MemoryBudget {
@@ -12,6 +17,12 @@ public final class MemoryBudget {
 
     /// Who is charged. Each is a part of the one before it.
     final List<Object> holders;
+
+    // Written while holding this object's lock, under which the pool is never released.
+    private volatile long prepaid;
+    private long unused;
+    private volatile boolean isPrepaying;
+    private boolean isSettled;
 
     MemoryBudget(Pool pool, Account account, List<Object> holders) {
         this.pool = pool;
@@ -27,5 +38,84 @@ public final class MemoryBudget {
     /// A new, empty reservation for one message.
     public Reservation reservation() {
         return new Reservation(this);
+    }
+
+    /// Sets memory aside until [#settle]. Reservations use it first, and refill it.
+    ///
+    /// @return null if waiting would not help, because the bytes are set aside or can never be.
+    ///   Otherwise it completes, on any thread, once they are
+    public @Nullable CompletableFuture<?> prepay(long bytes) {
+        isPrepaying = true;
+        var more = bytes - prepaid;
+        if (more <= 0) {
+            return null;
+        }
+        if (pool.take(this, more, bytes <= SMALL_BYTES_MAX) != Grant.REJECTED) {
+            deposit(more);
+            return null;
+        }
+        refund(); // Budgets that each held a part while they waited would wait for each other.
+        var paid = new CompletableFuture<Boolean>();
+        Runnable onTaken =
+                () -> {
+                    deposit(bytes);
+                    paid.complete(true);
+                };
+        return pool.await(this, new Pool.Wait(this, bytes, onTaken)) ? paid : null;
+    }
+
+    /// Returns what has been prepaid, and ends any wait for it. Later prepayments have no effect.
+    public void settle() {
+        synchronized (this) {
+            isSettled = true;
+        }
+        if (isPrepaying) {
+            pool.cancelWait(this);
+            refund();
+        }
+    }
+
+    private void deposit(long bytes) {
+        synchronized (this) {
+            if (!isSettled) {
+                prepaid += bytes;
+                unused += bytes;
+                return;
+            }
+        }
+        pool.release(this, bytes);
+    }
+
+    private void refund() {
+        long bytes;
+        synchronized (this) {
+            bytes = unused;
+            unused = 0;
+            prepaid = 0;
+        }
+        pool.release(this, bytes);
+    }
+
+    Grant take(long bytes, boolean isSmall) {
+        if (prepaid == 0) {
+            return pool.take(this, bytes, isSmall);
+        }
+        synchronized (this) {
+            var covered = Math.min(unused, bytes);
+            var grant = pool.take(this, bytes - covered, isSmall);
+            unused -= grant == Grant.REJECTED ? 0 : covered;
+            return grant;
+        }
+    }
+
+    void release(long bytes) {
+        var kept = 0L;
+        if (prepaid > 0) {
+            synchronized (this) {
+                kept = Math.min(bytes, prepaid - unused);
+                unused += kept;
+            }
+        }
+        pool.release(this, bytes - kept);
     }
 }

@@ -26,6 +26,7 @@ final class Pool {
 
     private static final int HEADROOM_DIVISOR = 6;
     private static final int UNTRUSTED_DIVISOR = 4;
+    private static final int BYTES_PER_WAIT = 1 << 10;
 
     /// A balance has the bytes of each account, followed by their total.
     private static final int TOTAL = Account.values().length;
@@ -38,7 +39,7 @@ final class Pool {
     private final long[] balance = new long[TOTAL + 1];
     private final long[] shortages = new long[TOTAL];
     private final Map<Object, long[]> balances = new HashMap<>();
-    private final Map<Reservation, Wait> waits = new LinkedHashMap<>();
+    private final Map<Object, Wait> waits = new LinkedHashMap<>();
     private long bytesSinceWaitsWereServed;
 
     /// The result of [#take], from best to worst.
@@ -69,7 +70,7 @@ final class Pool {
     }
 
     /// Takes memory as soon as it is available. Returns false if it never will be.
-    boolean await(Reservation waiter, Wait wait) {
+    boolean await(Object waiter, Wait wait) {
         if (new Pool(bytesMax).check(wait.budget, wait.bytes, false) == Grant.REJECTED) {
             return false;
         }
@@ -83,18 +84,19 @@ final class Pool {
         return true;
     }
 
-    synchronized void cancelWait(Reservation waiter) {
+    synchronized void cancelWait(Object waiter) {
         waits.remove(waiter);
     }
 
-    /// Returns memory. Waits are served, oldest first, whenever a small message's worth has been
-    /// returned, so that many of them do not slow down every small request.
+    /// Returns memory. Waits are served, oldest first, whenever enough has been returned to pay for
+    /// looking at all of them, so that many of them do not slow down every small request.
     void release(MemoryBudget budget, long bytes) {
         List<Wait> served;
         synchronized (this) {
             book(budget, -bytes);
             bytesSinceWaitsWereServed += bytes;
-            if (waits.isEmpty() || bytesSinceWaitsWereServed < SMALL_BYTES_MAX) {
+            var enough = Math.max(SMALL_BYTES_MAX, (long) BYTES_PER_WAIT * waits.size());
+            if (waits.isEmpty() || bytesSinceWaitsWereServed < enough) {
                 return;
             }
             bytesSinceWaitsWereServed = 0;

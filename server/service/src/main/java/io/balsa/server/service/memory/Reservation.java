@@ -23,7 +23,7 @@ public final class Reservation {
         if (isDone) {
             return true;
         }
-        var grant = budget.pool.take(budget, more, bytes + more <= MemoryBudget.SMALL_BYTES_MAX);
+        var grant = budget.take(more, bytes + more <= MemoryBudget.SMALL_BYTES_MAX);
         if (grant == Grant.REJECTED) {
             return false;
         }
@@ -93,7 +93,7 @@ public final class Reservation {
     /// Releases some bytes.
     public synchronized void shrink(long fewer) {
         if (!isDone && fewer > 0) {
-            budget.pool.release(budget, fewer);
+            budget.release(fewer);
             bytes -= fewer;
         }
     }

@@ -31,6 +31,10 @@ import java.util.concurrent.Executor;
 public final class Call implements CallerContext {
     private static final Object IN_PROCESS = new Object();
 
+    /// A smaller response fits what its connection has to itself. A larger one gets half as much
+    /// again, for JSON, and this much for the call.
+    private static final int PREPAID_BYTES_MIN = 4 << 10;
+
     private final Pipeline pipeline;
     private final Endpoint endpoint;
     private final Transport transport;
@@ -38,6 +42,7 @@ public final class Call implements CallerContext {
     private final Cancellation cancellation = new Cancellation();
     private volatile Identity identity;
     private volatile Requester requester;
+    private volatile boolean mayWait = true;
 
     /// How a call arrived.
     ///
@@ -107,6 +112,18 @@ public final class Call implements CallerContext {
 
     public RequestMemory memory() {
         return transport.memory();
+    }
+
+    /// See [RequestMemory#prepayResponse]. A stream has flow control instead.
+    @Nullable CompletableFuture<?> prepayResponse(long bytes) {
+        return bytes < PREPAID_BYTES_MIN || endpoint.work() == WorkClass.WAITING || !mayWait
+                ? null
+                : memory().prepayResponse(bytes + bytes / 2 + PREPAID_BYTES_MIN);
+    }
+
+    /// From now on, a response that has no memory is refused.
+    void stopWaiting() {
+        mayWait = false;
     }
 
     /// Runs short tasks: the event loop of the connection, if there is one.

@@ -43,6 +43,8 @@ import java.util.concurrent.CompletionException;
 ///   ([AdmissionController]). If it is cancelled or times out while queued, it is dropped without
 ///   running.
 /// - An admitted request holds its permit until its action completes, successfully or not.
+/// - A read whose response has no memory waits for it, without a permit or a result, and is then
+///   executed again. So a burst of large reads is slowed to the pace at which its client reads.
 ///
 /// **Threads.** The pipeline is thread-safe and never blocks. A request that does not have to wait
 /// runs all stages on its connection's event loop, without a thread hop; after a wait it resumes
@@ -56,6 +58,9 @@ import java.util.concurrent.CompletionException;
 public final class Pipeline {
     /// See [Endpoint.Freshness#RECENT].
     private static final long CATCH_UP_NANOS_MAX = SECONDS.toNanos(1);
+
+    /// How long a read waits for the memory of its response.
+    private static final long MEMORY_NANOS_MAX = SECONDS.toNanos(60);
 
     private final ServiceRuntime runtime;
 
@@ -107,15 +112,50 @@ public final class Pipeline {
                     var event = request.event(); // Extracted so that a long-running call does not
                     // retain the whole request.
                     return authorize(call, request)
-                            .thenCompose(_ -> admit(call, request))
-                            .thenCompose(permit -> execute(call, request, permit))
+                            .thenCompose(_ -> run(call, request))
                             .whenComplete((_, failure) -> audit.record(call, event, failure));
                 });
     }
 
-    /// Runs one step of an already authorized request.
+    /// Runs an authorized request, or one step of it.
     <T> CompletableFuture<T> run(Call call, Request<T> step) {
-        return admit(call, step).thenCompose(permit -> execute(call, step, permit));
+        var result = admit(call, step).thenCompose(permit -> execute(call, step, permit));
+        var event = step.event();
+        if (event == null || event.isChange()) {
+            return result;
+        }
+        return result.exceptionallyCompose(failure ->
+                FailureCauses.of(failure) instanceof Postponed read
+                        ? awaitMemory(call, read)
+                                .thenComposeAsync(_ -> run(call, step), call.executor())
+                        : failedFuture(failure));
+    }
+
+    private CompletableFuture<?> awaitMemory(Call call, Postponed read) {
+        var inTime =
+                runtime.scheduler()
+                        .completeOnTimeout(
+                                read.memory.thenApply(_ -> true), false, MEMORY_NANOS_MAX);
+        return call.requester()
+                .cancellation()
+                .interrupts(inTime)
+                .thenAccept(hasMemory -> {
+                    if (!hasMemory) {
+                        call.stopWaiting();
+                    }
+                });
+    }
+
+    /// Ends an attempt of a read, which is executed again once its response has memory.
+    static final class Postponed extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private final transient CompletableFuture<?> memory;
+
+        Postponed(CompletableFuture<?> memory) {
+            super(null, null, false, false);
+            this.memory = memory;
+        }
     }
 
     private <T> CompletableFuture<Request<T>> validate(

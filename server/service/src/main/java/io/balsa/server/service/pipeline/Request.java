@@ -91,8 +91,10 @@ public record Request<T>(
     public <R> Request<R> map(Encoder<? super T, R> encoder, Predicate<? super T> isSmall) {
         return withAction(call ->
                 action.execute(call)
-                        .thenCompose(
-                                result -> encode(call, result, encoder, isSmall.test(result))));
+                        .thenCompose(result -> {
+                            prepay(call, result);
+                            return encode(call, result, encoder, isSmall.test(result));
+                        }));
     }
 
     /// Like [#map(Encoder)], but a large [StoreResult] goes to `large`, which must be cheap and see
@@ -102,6 +104,7 @@ public record Request<T>(
         return withAction(call ->
                 action.execute(call)
                         .thenCompose(result -> {
+                            prepay(call, result);
                             if (!(result instanceof StoreResult stored) || stored.isSmall()) {
                                 return encode(call, result, encoder, true);
                             }
@@ -109,6 +112,17 @@ public record Request<T>(
                                     ? completedFuture(large.apply(stored))
                                     : encode(call, result, encoder, false);
                         }));
+    }
+
+    /// Drops the result of a read for whose response the client has no memory yet.
+    private void prepay(Call call, T result) {
+        if (result instanceof StoreResult stored && event != null && !event.isChange()) {
+            var memory = call.prepayResponse(stored.responseBytes());
+            if (memory != null) {
+                stored.release();
+                throw new Pipeline.Postponed(memory);
+            }
+        }
     }
 
     private <R> CompletableFuture<R> encode(

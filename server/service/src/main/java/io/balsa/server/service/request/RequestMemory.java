@@ -1,5 +1,9 @@
 package io.balsa.server.service.request;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.concurrent.CompletableFuture;
+
 /// The memory that is accounted to the request of a call.
 ///
 /// By default the whole request counts until its response is sent. A service reports a long-lived
@@ -13,4 +17,11 @@ public interface RequestMemory {
     ///
     /// @return false if there is no capacity for that. The service must then end the call
     boolean stayOpen(long bytes);
+
+    /// Sets memory aside for the response.
+    ///
+    /// @return null, unless the response must wait: then it completes when there is memory
+    default @Nullable CompletableFuture<?> prepayResponse(long bytes) {
+        return null;
+    }
 }

@@ -95,6 +95,50 @@ class LedgerTest {
     }
 
     @Test
+    void aMessageThatDoesNotFitKeepsNoOtherOut() {
+        assertThat(reservation(REQUESTS, "a").add(BYTES / 4)).isTrue();
+        assertThat(reservation(REQUESTS, "a").add(BYTES / 4)).isFalse();
+        assertThat(reservation(REQUESTS, "a").addLater(BYTES / 4, tasks::add, () -> {})).isTrue();
+
+        assertThat(reservation(REQUESTS, "a").add(1 << 20)).isTrue();
+    }
+
+    @Test
+    void prepaidMemoryServesItsBudgetWhileOthersTakeAllTheRest() {
+        var budget = budget(RESPONSES, "a", true, 0);
+        assertThat(budget.prepay(2 << 20)).isNull();
+        fill(budget(RESPONSES, "a", true, 0));
+        var full = used();
+
+        for (var piece = 0; piece < 3; piece++) {
+            var reservation = budget.reservation();
+            assertThat(reservation.add(2 << 20)).isTrue();
+            reservation.release();
+            assertThat(used()).isEqualTo(full);
+        }
+        budget.settle();
+        assertThat(used()).isEqualTo(full - (2 << 20));
+    }
+
+    @Test
+    void aPrepaymentWaitsUnlessItIsSettledOrCanNeverFit() {
+        var first = budget(RESPONSES, "a", true, 0);
+        var abandoned = budget(RESPONSES, "a", true, 0);
+        assertThat(first.prepay(BYTES / 2)).isNull();
+        var never = abandoned.prepay(BYTES / 2);
+        var second = budget(RESPONSES, "a", true, 0).prepay(BYTES / 2);
+        assertThat(budget(RESPONSES, "a", true, 0).prepay(BYTES)).isNull();
+        assertThat(second).isNotDone();
+
+        abandoned.settle();
+        first.settle();
+
+        assertThat(never).isNotDone();
+        assertThat(second).isDone();
+        assertThat(used()).isEqualTo(BYTES / 2);
+    }
+
+    @Test
     void nobodyWaitsForWhatCanNeverFit() {
         assertThat(reservation(REQUESTS, "a").addLater(BYTES / 2, tasks::add, () -> {})).isFalse();
     }

@@ -388,7 +388,7 @@ class WatchHubTest {
             totals.add(strict.statistics().watches());
         }
 
-        assertThat(totals).doesNotHaveDuplicates().allMatch(total -> total > 50 && total < 100);
+        assertThat(totals).containsExactly(82L, 90L, 93L);
         assertThat(client.configured.getLast())
                 .contains("the watches of this client exceed its share");
     }
