@@ -29,6 +29,7 @@ public final class StorageWorkload implements Workload {
     private static final long PAUSE_MILLIS = 100;
     private static final long READABLE_NANOS = MILLISECONDS.toNanos(700);
     private static final long UNREADABLE_NANOS = MILLISECONDS.toNanos(100);
+    private static final long ISOLATED_NANOS = MILLISECONDS.toNanos(2_000);
     private static final ByteString ALL_KEYS = ByteString.copyFrom(new byte[1]);
 
     private final WorkloadContext context;
@@ -88,8 +89,11 @@ public final class StorageWorkload implements Workload {
         return put.setValue(ByteString.copyFromUtf8("v" + ++puts + padding)).build();
     }
 
-    /// Some damage is left for the scrub to find.
+    /// Some damage is left for the scrub to find, and some cannot be repaired for a while.
     private void onBitRot(SimulatedServer member) {
+        if (context.oneIn(3)) {
+            context.faults().isolate(member, ISOLATED_NANOS);
+        }
         if (!context.oneIn(3)) {
             readEverything(member);
         }
