@@ -33,7 +33,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /// Hashes and verifies passwords with Argon2id (RFC 9106). Thread-safe.
 ///
-/// A hash takes tens of milliseconds and 19 MiB, which is what slows down guessing. A single thread
+/// A hash takes tens of milliseconds and 7 MiB, which is what slows down guessing. A single thread
 /// computes the hashes. Client networks share it round-robin, and a network that sends a wrong
 /// password is paused.
 ///
@@ -95,8 +95,9 @@ public final class Passwords {
 
     /// Argon2's parameters for new hashes.
     public record Cost(int memoryKib, int iterations) {
-        /// The minimum that OWASP recommends.
-        public static final Cost DEFAULT = new Cost(19 << 10, 2);
+        /// Of the five equally strong settings in OWASP's Password Storage Cheat Sheet, the one
+        /// with the least memory.
+        public static final Cost DEFAULT = new Cost(7 << 10, 5);
     }
 
     /// @param waitingMax how many passwords a network may have queued

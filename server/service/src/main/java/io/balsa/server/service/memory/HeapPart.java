@@ -4,7 +4,8 @@ package io.balsa.server.service.memory;
 /// derived from one of them, so the size of the heap is the only setting.
 public enum HeapPart {
     /// What does not grow with the heap: the member's own objects and buffers, the sessions of
-    /// idempotent writes, and the 19 MiB of one password hash. The others share the rest.
+    /// idempotent writes, a password hash, the objects that a backup is uploading, and room for the
+    /// garbage collector. The others share the rest.
     RUNTIME(0),
 
     /// The replicated state: the index of keys and revisions, leases, users and roles.
