@@ -18,6 +18,9 @@ public sealed interface PendingRequest {
     /// The deadline, on the member's clock; [Long#MAX_VALUE] for none.
     long expiry();
 
+    /// Null if nobody waits for the result.
+    @Nullable CompletableFuture<?> future();
+
     boolean isDone();
 
     /// Whether it waits while there is no leader, instead of failing.

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 
 /// The future of a read, which returns its place in the budget before its callbacks run. A callback
 /// can therefore start the next read, even at the limit.
-final class BudgetedRead<T> extends CompletableFuture<T> {
+final class BudgetedRead<T> extends RequestTimeouts.Future<T> {
     private final QueueBudget budget;
     private final AtomicBoolean isCounted = new AtomicBoolean(true);
 

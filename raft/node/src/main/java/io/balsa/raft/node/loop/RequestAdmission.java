@@ -42,7 +42,7 @@ public final class RequestAdmission<R> {
         if (tooLarge != null) {
             return CompletableFuture.failedFuture(rejected(tooLarge, 1));
         }
-        var future = new CompletableFuture<Applied<R>>();
+        var future = new RequestTimeouts.Future<Applied<R>>();
         var pending =
                 new Command<R>(taken(command, options), future, expiry(options), waits(options));
         var limit = inbox.offer(item(pending, options));

@@ -4,23 +4,62 @@ import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.apply.FutureCompleter;
 import io.balsa.raft.node.apply.PendingRequest;
 
-import java.util.Comparator;
-import java.util.List;
-import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
 
-/// The request deadlines, earliest first. Completed requests are swept periodically, at amortized
-/// constant cost. Runs on the event loop only.
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.concurrent.CompletableFuture;
+
+/// The request deadlines, earliest first. Those of completed requests are swept periodically, at
+/// amortized constant cost. Runs on the event loop only.
 final class RequestTimeouts {
     private static final int SWEEP_MIN = 1_024;
 
-    /// A completed command keeps its bytes in memory until it is swept.
-    private static final long SWEEP_BYTES = 4 << 20;
-
-    private final PriorityQueue<PendingRequest> requests =
-            new PriorityQueue<>(Comparator.comparingLong(PendingRequest::expiry));
+    private final PriorityQueue<Timeout> timeouts =
+            new PriorityQueue<>(Comparator.comparingLong(timeout -> timeout.expiry));
     private final FutureCompleter replies;
     private int sweepAt = SWEEP_MIN;
-    private long bytesSinceSweep;
+
+    private static final class Timeout {
+        final long expiry;
+        volatile @Nullable PendingRequest request;
+
+        Timeout(PendingRequest request) {
+            this.expiry = request.expiry();
+            this.request = request;
+        }
+
+        /// Null once the request is done.
+        @Nullable PendingRequest pending() {
+            var held = request;
+            return held == null || held.isDone() ? null : held;
+        }
+    }
+
+    /// The future of a request. When it completes, its timeout lets go of the request and the
+    /// result, which may be large, without waiting for a sweep.
+    static class Future<T> extends CompletableFuture<T> {
+        private volatile @Nullable Timeout timeout;
+
+        @Override
+        public boolean complete(T result) {
+            return forget(super.complete(result));
+        }
+
+        @Override
+        public boolean completeExceptionally(Throwable failure) {
+            return forget(super.completeExceptionally(failure));
+        }
+
+        private boolean forget(boolean hasCompleted) {
+            var own = timeout;
+            if (own != null) {
+                own.request = null;
+            }
+            return hasCompleted;
+        }
+    }
 
     RequestTimeouts(FutureCompleter replies) {
         this.replies = replies;
@@ -30,14 +69,16 @@ final class RequestTimeouts {
         if (request.expiry() == Long.MAX_VALUE) {
             return;
         }
-        if (requests.size() >= sweepAt || bytesSinceSweep >= SWEEP_BYTES) {
-            bytesSinceSweep = 0;
-            requests.removeIf(PendingRequest::isDone);
-            sweepAt = Math.max(SWEEP_MIN, 2 * requests.size());
+        if (timeouts.size() >= sweepAt) {
+            timeouts.removeIf(timeout -> timeout.pending() == null);
+            sweepAt = Math.max(SWEEP_MIN, 2 * timeouts.size());
         }
-        requests.add(request);
-        if (request instanceof PendingRequest.Command<?> command) {
-            bytesSinceSweep += command.bytes();
+        var timeout = new Timeout(request);
+        if (request.future() instanceof Future<?> future) {
+            future.timeout = timeout;
+        }
+        if (!request.isDone()) {
+            timeouts.add(timeout);
         }
     }
 
@@ -45,9 +86,9 @@ final class RequestTimeouts {
     ///
     /// @param leaderWait fails those that it has, because it knows that they had no effect
     void expire(long now, LeaderWait<?> leaderWait) {
-        while (!requests.isEmpty() && requests.peek().expiry() <= now) {
-            var late = requests.remove();
-            if (!late.isDone() && !leaderWait.expire(late)) {
+        while (!timeouts.isEmpty() && timeouts.peek().expiry <= now) {
+            var late = timeouts.remove().pending();
+            if (late != null && !leaderWait.expire(late)) {
                 replies.complete(late::expire);
             }
         }
@@ -55,19 +96,19 @@ final class RequestTimeouts {
 
     /// Forgets completed requests as far as that is cheap, so that they cause no wake-ups.
     void dropCompleted() {
-        while (!requests.isEmpty() && requests.peek().isDone()) {
-            requests.remove();
+        while (!timeouts.isEmpty() && timeouts.peek().pending() == null) {
+            timeouts.remove();
         }
     }
 
     /// Fails all pending requests.
     void failAll(RaftException reason) {
-        requests.removeIf(PendingRequest::isDone);
-        replies.reject(List.copyOf(requests), reason);
-        requests.clear();
+        replies.reject(
+                timeouts.stream().map(Timeout::pending).filter(Objects::nonNull).toList(), reason);
+        timeouts.clear();
     }
 
     long deadline() {
-        return requests.isEmpty() ? Long.MAX_VALUE : requests.peek().expiry();
+        return timeouts.isEmpty() ? Long.MAX_VALUE : timeouts.peek().expiry;
     }
 }

@@ -9,23 +9,34 @@ import io.balsa.raft.node.runtime.ThreadRuntime;
 
 import org.junit.jupiter.api.Test;
 
-import java.nio.ByteBuffer;
+import java.lang.ref.WeakReference;
 import java.util.concurrent.CompletableFuture;
 
 class RequestTimeoutsTest {
     @Test
-    void retainsOnlyAFewLargeCompletedCommands() {
+    void retainsNoResultOfACompletedRequestBehindAPendingOne() {
         var timeouts =
                 new RequestTimeouts(
                         new FutureCompleter(new CounterRecorder(), new ThreadRuntime("test")));
-        var large = ByteBuffer.allocate(1 << 20);
-        for (var expiry = 1; expiry <= 100; expiry++) {
-            var command =
-                    new PendingRequest.Command<String>(
-                            large, new CompletableFuture<>(), expiry, false);
-            timeouts.add(command);
-            command.expire();
+        add(timeouts, 1);
+
+        var result = new WeakReference<>(complete(add(timeouts, 2)));
+
+        for (var i = 0; i < 10 && !result.refersTo(null); i++) {
+            System.gc();
         }
-        assertThat(timeouts.deadline()).as("that of the oldest one").isGreaterThan(90);
+        assertThat(result.get()).isNull();
+        assertThat(timeouts.deadline()).isEqualTo(1);
+    }
+
+    private static CompletableFuture<Object> add(RequestTimeouts timeouts, long expiry) {
+        var future = new RequestTimeouts.Future<Object>();
+        timeouts.add(new PendingRequest.Read<>(Object::new, future, expiry, null, false));
+        return future;
+    }
+
+    private static Object complete(CompletableFuture<Object> future) {
+        future.complete(new Object());
+        return future.join();
     }
 }
