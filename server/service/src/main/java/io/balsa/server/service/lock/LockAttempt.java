@@ -132,7 +132,7 @@ public final class LockAttempt {
                 new Txn(
                         List.of(Compare.unchangedSince(key, expected)),
                         List.of(new Put(key, value, lease, false)),
-                        List.of(RangeQuery.of(KeyRange.of(key))));
+                        List.of(RangeQuery.of(KeyRange.of(key)).projected(Projection.KEYS)));
         var request = locks.requests().writeIdempotent(txn);
         then(
                 call.run(request.withAction(_ -> request.action().execute(detached))),
