@@ -5,18 +5,19 @@ import io.balsa.kv.store.model.KeyValue;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.HashMap;
-import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 
 /// Compares values for one request without reading them again and again. It remembers how each
 /// value begins, which decides most comparisons.
 final class ValuePrefixes {
     static final int PREFIX_BYTES = 128;
 
-    /// Bounds the memory of a sort. Further values are read for each comparison.
-    private static final int ENTRIES_MAX = 100_000;
+    /// Takes about 3 MiB. Beyond that, a merge sort reads each value once per level.
+    private static final int ENTRIES_MAX = 12_000;
 
-    private @Nullable Map<Bytes, Bytes> prefixes;
+    /// The least recently used comes first.
+    private @Nullable SequencedMap<Bytes, Bytes> prefixes;
 
     /// Whether comparing the value with `operand` may have to read all of it. The result does not
     /// depend on the cache, so it is the same on all members.
@@ -42,7 +43,7 @@ final class ValuePrefixes {
 
     private Bytes prefix(KeyValue keyValue) {
         if (prefixes == null) {
-            prefixes = new HashMap<>();
+            prefixes = new LinkedHashMap<>(16, 0.75f, true);
         }
         var prefix = prefixes.get(keyValue.key());
         if (prefix == null) {
@@ -51,8 +52,9 @@ final class ValuePrefixes {
                     value.size() <= PREFIX_BYTES
                             ? value
                             : Bytes.copyOf(value.buffer().limit(PREFIX_BYTES));
-            if (prefixes.size() < ENTRIES_MAX) {
-                prefixes.put(keyValue.key(), prefix);
+            prefixes.put(keyValue.key(), prefix);
+            if (prefixes.size() > ENTRIES_MAX) {
+                prefixes.pollFirstEntry();
             }
         }
         return prefix;
