@@ -4,7 +4,7 @@ package io.balsa.raft.transport.protocol;
 public interface InboundStream {
     /// The largest frame of a sender that has not completed the handshake. Its handshake or its
     /// request takes a few KiB.
-    int UNIDENTIFIED_BYTES_MAX = 64 << 10;
+    int UNIDENTIFIED_BYTES_MAX = 16 << 10;
 
     /// The largest frame that [#onFrame] accepts now.
     int frameBytesMax();

@@ -121,7 +121,7 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
             var bytes = message instanceof ByteBuf buffer ? buffer.readableBytes() : 0;
             context.fireChannelRead(message);
             if (connections.addPending(address, bytes)
-                    > 2L * InboundStream.UNIDENTIFIED_BYTES_MAX) {
+                    > 4L * InboundStream.UNIDENTIFIED_BYTES_MAX) {
                 reject(context.channel(), "input", "it sent too much before the handshake");
                 var _ = context.close();
             }
