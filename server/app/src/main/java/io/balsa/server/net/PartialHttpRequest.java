@@ -30,7 +30,6 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 
-import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 import java.util.LinkedHashMap;
@@ -166,8 +165,8 @@ final class PartialHttpRequest implements RequestMemory {
     }
 
     @Override
-    public @Nullable CompletableFuture<?> prepayResponse(long bytes) {
-        return responses.prepay(bytes);
+    public MemoryBudget budget(Account account) {
+        return account == Account.RESPONSES ? responses : client.budget(account, owner);
     }
 
     @Override

@@ -11,6 +11,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 
 import io.balsa.server.net.grpc.CallErrorInterceptor;
+import io.balsa.server.service.pipeline.Pipeline;
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;
@@ -26,12 +27,15 @@ import java.io.InputStream;
 ///
 /// What decoding costs depends on the number of fields, not on their size: a megabyte is one value
 /// or half a million empty messages. So the fields are counted first, which stops at a limit.
-public final class EncodedRequest<Q> {
+public final class EncodedRequest<Q> implements Pipeline.Message {
     /// A message with this many fields decodes in microseconds.
     private static final int CHEAP_FIELDS_MAX = 256;
 
     /// A transaction with 10,000 operations has fewer.
     private static final int FIELDS_MAX = 200_000;
+
+    /// The memory of a field in a message, and in the request that is built from that.
+    private static final int FIELD_BYTES = 160;
 
     /// This many bytes of packed numbers count as one field.
     private static final int PACKED_BYTES = 256;
@@ -99,7 +103,19 @@ public final class EncodedRequest<Q> {
         return bytes.length;
     }
 
-    /// Whether it is cheap enough to decode on an event loop.
+    /// A write is copied into a command. A message that will be rejected unread takes nothing.
+    @Override
+    public long decodedBytes() {
+        try {
+            var in = CodedInputStream.newInstance(bytes);
+            var left = fieldsLeft(in, type.descriptor, FIELDS_MAX, 0);
+            return left < 0 ? 0 : bytes.length + (long) FIELD_BYTES * (FIELDS_MAX - left);
+        } catch (IOException malformed) {
+            return 0;
+        }
+    }
+
+    @Override
     public boolean isCheap() {
         try {
             return hasAtMost(CHEAP_FIELDS_MAX);

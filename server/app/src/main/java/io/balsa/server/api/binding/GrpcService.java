@@ -106,7 +106,7 @@ public final class GrpcService implements BindableService {
                             var _ =
                                     pipeline.serve(
                                                     call,
-                                                    message.isCheap(),
+                                                    message,
                                                     () ->
                                                             handler.request(
                                                                     message.decode(), headers))
@@ -136,7 +136,7 @@ public final class GrpcService implements BindableService {
                             var _ =
                                     pipeline.serve(
                                                     call,
-                                                    message.isCheap(),
+                                                    message,
                                                     () -> handler.request(message.decode(), stream))
                                             .whenComplete((_, failure) -> {
                                                 if (failure != null) {
@@ -160,7 +160,7 @@ public final class GrpcService implements BindableService {
                                     message ->
                                             pipeline.serve(
                                                     call,
-                                                    message.isCheap(),
+                                                    message,
                                                     () -> handler.request(message.decode()));
                             return new RequestStream<>(
                                     call,

@@ -30,6 +30,11 @@ public record HttpApi(HttpRoutes routes, Pipeline pipeline, ErrorFormat errors) 
     @FunctionalInterface
     public interface Route {
         Request<HttpResponse> request(HttpRequest http) throws BadRequest;
+
+        /// See [Pipeline.Message#decodedBytes]. A JSON parser holds a string in several forms.
+        default long decodedBytes(HttpRequest http) {
+            return 4L * http.body().remaining();
+        }
     }
 
     /// Formats a failure.
@@ -88,9 +93,20 @@ public record HttpApi(HttpRoutes routes, Pipeline pipeline, ErrorFormat errors) 
                                 connection.eventLoop(),
                                 false));
         var _ = connection.lost().thenRun(call::cancel);
-        var isCheap = http.body().remaining() <= CHEAP_BODY_BYTES_MAX;
-        return pipeline.serve(call, isCheap, () -> decode(route, http))
+        return pipeline.serve(call, new Body(route, http), () -> decode(route, http))
                 .exceptionally(this::response);
+    }
+
+    private record Body(Route route, HttpRequest http) implements Pipeline.Message {
+        @Override
+        public boolean isCheap() {
+            return http.body().remaining() <= CHEAP_BODY_BYTES_MAX;
+        }
+
+        @Override
+        public long decodedBytes() {
+            return route.decodedBytes(http);
+        }
     }
 
     private static Request<HttpResponse> decode(Route route, HttpRequest http)

@@ -312,7 +312,7 @@ final class WatchCall implements WatchClient {
             }
 
             var _ =
-                    pipeline.serve(caller, message.isCheap(), () -> request(message.decode()))
+                    pipeline.serve(caller, message, () -> request(message.decode()))
                             .whenComplete((_, failure) -> {
                                 if (failure != null) {
                                     onFailure(failure);

@@ -58,7 +58,19 @@ public final class Gateway {
 
     /// Adds the routes. `/v3beta` is the prefix of etcd 3.3.
     public void addTo(HttpApi api) {
-        HttpApi.Route route = http -> Request.of(read(http)::start);
+        var route =
+                new HttpApi.Route() {
+                    @Override
+                    public Request<HttpResponse> request(HttpRequest http) throws BadRequest {
+                        return Request.of(read(http)::start);
+                    }
+
+                    @Override
+                    public long decodedBytes(HttpRequest http) {
+                        return HttpApi.Route.super.decodedBytes(http)
+                                + RequestReader.fieldBytes(http.body());
+                    }
+                };
         api.withErrors(Gateway::dropped)
                 .on(HttpMethod.POST, "/v3/{+" + PATH + "}", route)
                 .on(HttpMethod.POST, "/v3beta/{+" + PATH + "}", route)

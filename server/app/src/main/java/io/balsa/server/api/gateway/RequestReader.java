@@ -37,6 +37,8 @@ final class RequestReader {
     /// Many empty messages would take much more memory than their JSON.
     private static final int TOKENS_MAX = 200_000;
 
+    private static final int FIELD_BYTES = 128;
+
     private static final JsonFactory JSON = Json.parsers(TOKENS_MAX);
 
     private final JsonParser json;
@@ -45,10 +47,19 @@ final class RequestReader {
         this.json = json;
     }
 
+    /// About how much memory the messages in a body take, without their strings.
+    static long fieldBytes(ByteBuffer body) {
+        var fields = 0;
+        for (var i = body.position(); i < body.limit() && fields < TOKENS_MAX; i++) {
+            fields += body.get(i) == '{' || body.get(i) == ',' ? 1 : 0;
+        }
+        return (long) FIELD_BYTES * fields;
+    }
+
     /// All messages in a body, one after the other.
     static List<Message> read(ByteBuffer body, Message prototype) throws BadRequest {
         var messages = new ArrayList<Message>();
-        try (var json = JSON.createParser(Json.text(body))) {
+        try (var json = JSON.createParser(Json.reader(body))) {
             var reader = new RequestReader(json);
             while (json.nextToken() != null) {
                 var message = prototype.newBuilderForType();

@@ -8,12 +8,12 @@ import com.google.protobuf.MessageLite;
 
 import io.balsa.server.config.Listener;
 import io.balsa.server.net.http2.Http2Exchange;
-import io.balsa.server.net.http2.Http2Handler;
 import io.balsa.server.net.http2.Http2Output;
 import io.balsa.server.net.http2.Http2Output.Data;
 import io.balsa.server.net.large.GrpcEncoding;
 import io.balsa.server.service.memory.Account;
 import io.balsa.server.service.memory.Classification;
+import io.balsa.server.service.memory.MemoryBudget;
 import io.balsa.server.service.memory.Reservation;
 import io.balsa.server.service.request.RequestMemory;
 import io.grpc.Attributes;
@@ -38,7 +38,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.EnumSet;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /// One gRPC call on an HTTP/2 stream, as its service sees it.
@@ -89,7 +88,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
     private @Nullable Listener<Q> listener;
 
     private long wantedMessages;
-    private int windowBytes = Http2Handler.STREAM_WINDOW_BYTES;
+    private int windowBytes;
     private boolean isDelivering;
     private boolean isDeliveryDue;
     private long arrivingSinceNanos = beganNanos;
@@ -115,6 +114,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
         this.connection = connection;
         this.output = connection.output();
         this.stream = stream;
+        this.windowBytes = connection.client().streamWindowBytes();
         this.method = method;
         this.owner = connection.classify(method, metadata);
         this.memory =
@@ -331,12 +331,14 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
         return memory.stayOpen(bytes);
     }
 
-    // ---- The response ----
-
     @Override
-    public @Nullable CompletableFuture<?> prepayResponse(long bytes) {
-        return memory.responseBudget().prepay(bytes);
+    public MemoryBudget budget(Account account) {
+        return account == Account.RESPONSES
+                ? memory.responseBudget()
+                : connection.client().budget(account, owner);
     }
+
+    // ---- The response ----
 
     @Override
     public synchronized void sendHeaders(Metadata headers) {

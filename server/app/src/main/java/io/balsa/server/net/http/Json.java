@@ -12,10 +12,15 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.balsa.kv.store.model.Bytes;
+import io.netty.buffer.ByteBufInputStream;
+import io.netty.buffer.Unpooled;
 
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.nio.CharBuffer;
 import java.util.function.Consumer;
 
 /// Reads and writes JSON. Reading is strict: duplicate names and trailing content are errors.
@@ -94,9 +99,11 @@ public final class Json {
     /// @throws BadRequest when it is invalid; the message says where
     public static JsonNode value(ByteBuffer body) throws BadRequest {
         try {
-            return JSON.readTree(text(body));
+            return JSON.readTree(reader(body));
         } catch (JsonProcessingException broken) {
             throw malformed(broken);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
         }
     }
 
@@ -111,15 +118,19 @@ public final class Json {
                                 reason(broken)));
     }
 
-    /// Decodes a body strictly. The parser would accept some invalid UTF-8.
-    public static String text(ByteBuffer body) throws BadRequest {
+    /// Decodes a body strictly, without a copy. The parser would accept some invalid UTF-8.
+    public static Reader reader(ByteBuffer body) throws BadRequest {
         var rest = body.duplicate();
-        try {
-            return UTF_8.newDecoder().decode(rest).toString();
-        } catch (CharacterCodingException _) {
-            var position = rest.position() - body.position() + 1;
-            throw new BadRequest("malformed JSON: invalid UTF-8 at byte %d".formatted(position));
+        var decoder = UTF_8.newDecoder();
+        var chars = CharBuffer.allocate(Math.min(rest.remaining(), 4_096));
+        while (rest.hasRemaining()) {
+            if (decoder.decode(rest, chars.clear(), true).isError()) {
+                var position = rest.position() - body.position() + 1;
+                throw new BadRequest(
+                        "malformed JSON: invalid UTF-8 at byte %d".formatted(position));
+            }
         }
+        return new InputStreamReader(new ByteBufInputStream(Unpooled.wrappedBuffer(body)), UTF_8);
     }
 
     /// The parser's message, without its remark on where an unfinished object began.

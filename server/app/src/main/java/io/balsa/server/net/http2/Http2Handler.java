@@ -52,9 +52,6 @@ import java.util.function.LongSupplier;
 /// connection's event loop.
 @SuppressWarnings("FutureReturnValueIgnored") // If a write fails, the connection closes.
 public final class Http2Handler extends Http2ConnectionHandler {
-    /// What a client may send on a new stream before the member has found memory for more.
-    public static final int STREAM_WINDOW_BYTES = 128 << 10;
-
     /// The connection's window is refilled at once, so a stream that waits holds up no other.
     private static final int WINDOW_BYTES = 1 << 20;
 
@@ -440,7 +437,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
             connection(newConnection(streamsMax));
             initialSettings(
                     new Http2Settings()
-                            .initialWindowSize(STREAM_WINDOW_BYTES)
+                            .initialWindowSize(client.streamWindowBytes())
                             .maxConcurrentStreams(streamsMax)
                             .maxHeaderListSize(client.limits().httpHeadBytesMax()));
             validateRequiredPseudoHeaders(true);

@@ -198,6 +198,12 @@ public final class ClientConnection {
         return own.add(bytes) ? own : null;
     }
 
+    /// What a client may send on a new HTTP/2 stream before the member has found memory for more.
+    /// Dozens of streams can wait with that much, even in the smallest heap.
+    public int streamWindowBytes() {
+        return Math.clamp(port.memory().ledger().bytesMax() / 256, 48 << 10, 128 << 10);
+    }
+
     public ClientPortLimits limits() {
         return port.limits();
     }

@@ -1,10 +1,14 @@
 package io.balsa.server.service.memory;
 
-/// What memory is used for. All accounts draw on one total, and only responses may take all of it.
+/// What memory is used for. The accounts draw on one total, and only responses may take all of it.
 /// So calls that stay open leave room for requests, and requests for their responses.
 public enum Account {
     /// Requests that have arrived, completely or partly, and have no response yet.
     REQUESTS(2),
+
+    /// What requests take in addition once they are decoded. This account has a total of its own,
+    /// because requests wait for it while they hold their bytes.
+    DECODED(1),
 
     /// Bytes that have arrived and that no service has read yet.
     INPUT(3),

@@ -20,9 +20,12 @@ public final class Ledger {
     /// The memory of an idle connection, and of the allowance that it has to itself.
     public static final int CONNECTION_BYTES = 12 << 10;
 
-    private static final int RENEWALS_DIVISOR = 8;
+    // In addition to the memory for ordinary work.
+    private static final int DECODED_PERCENT = 36;
+    private static final int RENEWALS_PERCENT = 14;
 
     private final Pool ordinary;
+    private final Pool decoded;
     private final Pool renewals;
     private final AtomicInteger connections = new AtomicInteger();
     private final RateLimitedLog refusals =
@@ -32,16 +35,18 @@ public final class Ledger {
 
     private record Connection(Owner owner, Object connection) {}
 
-    /// @param bytesMax for ordinary work; lease renewals get an eighth of that in addition
+    /// @param bytesMax for ordinary work; lease renewals and [Account#DECODED] get half as much
+    ///   again
     public Ledger(long bytesMax) {
         this.ordinary = new Pool(bytesMax);
-        this.renewals = new Pool(bytesMax / RENEWALS_DIVISOR);
+        this.decoded = new Pool(bytesMax / 100 * DECODED_PERCENT);
+        this.renewals = new Pool(bytesMax / 100 * RENEWALS_PERCENT);
     }
 
     /// The ledger that fits [HeapPart#CLIENTS].
     public static Ledger ofHeap(long heapBytes) {
         var total = HeapPart.CLIENTS.bytes(heapBytes);
-        return new Ledger(total / (RENEWALS_DIVISOR + 1) * RENEWALS_DIVISOR);
+        return new Ledger(total / (100 + DECODED_PERCENT + RENEWALS_PERCENT) * 100);
     }
 
     /// The budget of a call.
@@ -50,25 +55,34 @@ public final class Ledger {
     public MemoryBudget budget(Account account, Classification call, Object connection) {
         var owner = new Owner(call.owner(), call.isTrusted());
         var own = new Connection(owner, connection);
+        var pool = account == Account.DECODED ? decoded : ordinary;
         return new MemoryBudget(
-                call.reserve() == Reserve.RENEWAL ? renewals : ordinary,
+                call.reserve() == Reserve.RENEWAL ? renewals : pool,
                 account,
                 call.isTrusted() ? List.of(owner, own) : List.of(Pool.UNTRUSTED, owner, own));
     }
 
     /// The total in bytes, including that of lease renewals.
     public long bytesMax() {
-        return ordinary.bytesMax() + renewals.bytesMax();
+        return ordinary.bytesMax() + decoded.bytesMax() + renewals.bytesMax();
+    }
+
+    /// The most that one request is charged in [Account#DECODED]. One that takes more is decoded
+    /// alone, in the room of [HeapPart#RUNTIME].
+    public long decodedBytesMax() {
+        return decoded.bytesMax() / 2;
     }
 
     /// The bytes that all clients hold in an account.
     public long used(Account account) {
-        return ordinary.used(account) + renewals.used(account);
+        return ordinary.used(account) + decoded.used(account) + renewals.used(account);
     }
 
     /// How often a client could not get memory from an account at once.
     public long shortages(Account account) {
-        return ordinary.shortages(account) + renewals.shortages(account);
+        return ordinary.shortages(account)
+                + decoded.shortages(account)
+                + renewals.shortages(account);
     }
 
     /// Counts connections that have opened, or closed if `change` is negative.
@@ -88,12 +102,12 @@ public final class Ledger {
         var limit =
                 "its share of the member's memory for clients (%d MiB, which grows with the heap)"
                         .formatted(bytesMax() >> 20);
-        refusals.warn(what, "refused a client, because %s exceed %s".formatted(what, limit));
+        refusals.warn(what, "refused a request: %s of a client exceed %s".formatted(what, limit));
         return "%s of this client exceed %s".formatted(what, limit);
     }
 
     /// The number of owners and connections that hold something.
     int holders() {
-        return ordinary.holders() + renewals.holders();
+        return ordinary.holders() + decoded.holders() + renewals.holders();
     }
 }

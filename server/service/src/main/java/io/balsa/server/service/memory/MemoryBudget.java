@@ -1,8 +1,8 @@
 package io.balsa.server.service.memory;
 
-import io.balsa.server.service.memory.Pool.Grant;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import org.jspecify.annotations.Nullable;
+import io.balsa.server.service.memory.Pool.Grant;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -42,17 +42,17 @@ public final class MemoryBudget {
 
     /// Sets memory aside until [#settle]. Reservations use it first, and refill it.
     ///
-    /// @return null if waiting would not help, because the bytes are set aside or can never be.
-    ///   Otherwise it completes, on any thread, once they are
-    public @Nullable CompletableFuture<?> prepay(long bytes) {
+    /// @return true, on any thread, once the bytes are set aside; false at once if they never can
+    ///   be
+    public CompletableFuture<Boolean> prepay(long bytes) {
         isPrepaying = true;
         var more = bytes - prepaid;
         if (more <= 0) {
-            return null;
+            return completedFuture(true);
         }
         if (pool.take(this, more, bytes <= SMALL_BYTES_MAX) != Grant.REJECTED) {
             deposit(more);
-            return null;
+            return completedFuture(true);
         }
         refund(); // Budgets that each held a part while they waited would wait for each other.
         var paid = new CompletableFuture<Boolean>();
@@ -61,7 +61,9 @@ public final class MemoryBudget {
                     deposit(bytes);
                     paid.complete(true);
                 };
-        return pool.await(this, new Pool.Wait(this, bytes, onTaken)) ? paid : null;
+        return pool.await(this, new Pool.Wait(this, bytes, onTaken))
+                ? paid
+                : completedFuture(false);
     }
 
     /// Returns what has been prepaid, and ends any wait for it. Later prepayments have no effect.

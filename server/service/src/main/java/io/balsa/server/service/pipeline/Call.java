@@ -11,6 +11,7 @@ import io.balsa.server.service.admission.Cancellation;
 import io.balsa.server.service.admission.Requester;
 import io.balsa.server.service.admission.WorkClass;
 import io.balsa.server.service.auth.Identity;
+import io.balsa.server.service.memory.Account;
 import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.request.Credentials;
 import io.balsa.server.service.request.RequestMemory;
@@ -114,11 +115,16 @@ public final class Call implements CallerContext {
         return transport.memory();
     }
 
-    /// See [RequestMemory#prepayResponse]. A stream has flow control instead.
-    @Nullable CompletableFuture<?> prepayResponse(long bytes) {
-        return bytes < PREPAID_BYTES_MIN || endpoint.work() == WorkClass.WAITING || !mayWait
-                ? null
-                : memory().prepayResponse(bytes + bytes / 2 + PREPAID_BYTES_MIN);
+    /// Sets memory aside for a response. A stream has flow control instead.
+    ///
+    /// @return null, unless the response must wait: then it completes when there is memory
+    @Nullable CompletableFuture<Boolean> prepayResponse(long bytes) {
+        var budget =
+                bytes < PREPAID_BYTES_MIN || endpoint.work() == WorkClass.WAITING || !mayWait
+                        ? null
+                        : memory().budget(Account.RESPONSES);
+        var paid = budget == null ? null : budget.prepay(bytes + bytes / 2 + PREPAID_BYTES_MIN);
+        return paid == null || paid.isDone() ? null : paid;
     }
 
     /// From now on, a response that has no memory is refused.

@@ -4,6 +4,7 @@ import io.balsa.server.service.admission.WorkClass;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -150,6 +151,11 @@ public final class Endpoints {
                 Endpoint.Freshness.valueOf(columns[2]),
                 WorkClass.valueOf(columns[3]),
                 Endpoint.Audit.valueOf(columns[4]));
+    }
+
+    /// The names of all endpoints, sorted.
+    public static List<String> names() {
+        return BY_NAME.keySet().stream().sorted().toList();
     }
 
     /// The row of an endpoint.

@@ -10,6 +10,10 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.server.service.admission.AdmissionController;
 import io.balsa.server.service.admission.FairQueue;
+import io.balsa.server.service.admission.WorkClass;
+import io.balsa.server.service.memory.Account;
+import io.balsa.server.service.memory.MemoryBudget;
+import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.ServiceRuntime;
@@ -19,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// The path of every request of every API: authenticate, validate, authorize, admit, execute,
 /// audit.
@@ -43,6 +48,7 @@ import java.util.concurrent.CompletionException;
 ///   ([AdmissionController]). If it is cancelled or times out while queued, it is dropped without
 ///   running.
 /// - An admitted request holds its permit until its action completes, successfully or not.
+/// - A request is decoded only once its client has been charged for the result.
 /// - A read whose response has no memory waits for it, without a permit or a result, and is then
 ///   executed again. So a burst of large reads is slowed to the pace at which its client reads.
 ///
@@ -59,8 +65,11 @@ public final class Pipeline {
     /// See [Endpoint.Freshness#RECENT].
     private static final long CATCH_UP_NANOS_MAX = SECONDS.toNanos(1);
 
-    /// How long a read waits for the memory of its response.
+    /// How long a request waits for memory.
     private static final long MEMORY_NANOS_MAX = SECONDS.toNanos(60);
+
+    /// What a call is charged anyway covers this much of its decoded request.
+    private static final long DECODED_BYTES_FREE = 2 << 10;
 
     private final ServiceRuntime runtime;
 
@@ -92,6 +101,16 @@ public final class Pipeline {
         Request<T> decode() throws Exception;
     }
 
+    /// What is known of a message before it is decoded.
+    public interface Message {
+        /// Whether it is cheap enough to decode on an event loop.
+        boolean isCheap();
+
+        /// About how much memory it takes once it is decoded, in addition to its bytes. As
+        /// expensive as decoding it.
+        long decodedBytes();
+    }
+
     /// Starts a call and authenticates its client.
     public Call open(Endpoint endpoint, Call.Transport transport) {
         var executor =
@@ -105,16 +124,31 @@ public final class Pipeline {
     /// Serves one request of a call. The future fails with a [RequestFailure], or with whatever the
     /// decoder or the action throws.
     ///
-    /// @param isCheap whether the message is cheap enough to decode on an event loop
-    public <T> CompletableFuture<T> serve(Call call, boolean isCheap, Decoder<T> decoder) {
-        return validate(call, isCheap, decoder)
+    /// @param message what `decoder` decodes
+    public <T> CompletableFuture<T> serve(Call call, Message message, Decoder<T> decoder) {
+        var memory = new AtomicReference<@Nullable MemoryBudget>();
+        return validate(call, message, decoder, memory)
                 .thenCompose(request -> {
-                    var event = request.event(); // Extracted so that a long-running call does not
-                    // retain the whole request.
+                    var event = request.event(); // A long call must not retain its whole request.
                     return authorize(call, request)
-                            .thenCompose(_ -> run(call, request))
-                            .whenComplete((_, failure) -> audit.record(call, event, failure));
+                            .thenCompose(_ -> {
+                                if (call.endpoint().work() == WorkClass.WAITING) {
+                                    settle(memory); // It says itself what it retains.
+                                }
+                                return run(call, request);
+                            })
+                            .whenComplete((_, failure) -> {
+                                settle(memory);
+                                audit.record(call, event, failure);
+                            });
                 });
+    }
+
+    private static void settle(AtomicReference<@Nullable MemoryBudget> memory) {
+        var budget = memory.get();
+        if (budget != null) {
+            budget.settle();
+        }
     }
 
     /// Runs an authorized request, or one step of it.
@@ -126,47 +160,112 @@ public final class Pipeline {
         }
         return result.exceptionallyCompose(failure ->
                 FailureCauses.of(failure) instanceof Postponed read
-                        ? awaitMemory(call, read)
-                                .thenComposeAsync(_ -> run(call, step), call.executor())
+                        ? runLater(call, step, read)
                         : failedFuture(failure));
     }
 
-    private CompletableFuture<?> awaitMemory(Call call, Postponed read) {
-        var inTime =
-                runtime.scheduler()
-                        .completeOnTimeout(
-                                read.memory.thenApply(_ -> true), false, MEMORY_NANOS_MAX);
-        return call.requester()
-                .cancellation()
-                .interrupts(inTime)
-                .thenAccept(hasMemory -> {
-                    if (!hasMemory) {
-                        call.stopWaiting();
-                    }
-                });
+    private <T> CompletableFuture<T> runLater(Call call, Request<T> step, Postponed read) {
+        return awaitMemory(call, read)
+                .thenComposeAsync(
+                        hasMemory -> {
+                            if (!hasMemory) {
+                                call.stopWaiting();
+                            }
+                            return run(call, step);
+                        },
+                        call.executor());
     }
 
-    /// Ends an attempt of a read, which is executed again once its response has memory.
+    /// Completes with false if the memory never comes, or not in time.
+    private CompletableFuture<Boolean> awaitMemory(Call call, Postponed work) {
+        var inTime =
+                runtime.scheduler().completeOnTimeout(work.memory.copy(), false, MEMORY_NANOS_MAX);
+        return call.requester().cancellation().interrupts(inTime);
+    }
+
+    /// Ends an attempt to decode or to read, which is repeated once there is memory for its result.
     static final class Postponed extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        private final transient CompletableFuture<?> memory;
+        private final transient CompletableFuture<Boolean> memory;
 
-        Postponed(CompletableFuture<?> memory) {
+        Postponed(CompletableFuture<Boolean> memory) {
             super(null, null, false, false);
             this.memory = memory;
         }
     }
 
+    /// Never fails: a request that could not be decoded is [Request#invalid].
+    ///
+    /// @param memory gets the budget that pays for the decoded request, if it needs one
     private <T> CompletableFuture<Request<T>> validate(
-            Call call, boolean isCheap, Decoder<T> decoder) {
-        return isCheap
-                ? completedFuture(decode(decoder))
-                : call.compute(() -> audit.describeAhead(decode(decoder)))
-                        .handleAsync(
-                                (request, dropped) ->
-                                        dropped == null ? request : Request.<T>invalid(dropped),
-                                call.executor());
+            Call call,
+            Message message,
+            Decoder<T> decoder,
+            AtomicReference<@Nullable MemoryBudget> memory) {
+        try {
+            if (message.isCheap()) {
+                prepay(call, message.decodedBytes(), memory);
+                return completedFuture(decode(decoder));
+            }
+        } catch (Postponed decoding) {
+            return validateLater(call, message, decoder, memory, decoding);
+        }
+        return call.compute(
+                        () -> {
+                            prepay(call, message.decodedBytes(), memory);
+                            return audit.describeAhead(decode(decoder));
+                        })
+                .handleAsync(
+                        (request, failure) ->
+                                failure == null
+                                        ? completedFuture(request)
+                                        : FailureCauses.of(failure) instanceof Postponed decoding
+                                                ? validateLater(
+                                                        call, message, decoder, memory, decoding)
+                                                : completedFuture(Request.<T>invalid(failure)),
+                        call.executor())
+                .thenCompose(request -> request);
+    }
+
+    private <T> CompletableFuture<Request<T>> validateLater(
+            Call call,
+            Message message,
+            Decoder<T> decoder,
+            AtomicReference<@Nullable MemoryBudget> memory,
+            Postponed decoding) {
+        return awaitMemory(call, decoding)
+                .thenComposeAsync(
+                        hasMemory ->
+                                hasMemory
+                                        ? validate(call, message, decoder, memory)
+                                        : failedFuture(tooManyFields()),
+                        call.executor())
+                .exceptionally(Request::invalid);
+    }
+
+    /// @throws Postponed unless there is memory for the decoded request now
+    private void prepay(Call call, long bytes, AtomicReference<@Nullable MemoryBudget> memory) {
+        if (bytes > DECODED_BYTES_FREE && memory.get() == null) {
+            memory.set(call.memory().budget(Account.DECODED));
+        }
+        var budget = memory.get();
+        if (budget != null) {
+            var ledger = runtime.memory();
+            var paid =
+                    bytes > ledger.bytesMax()
+                            ? completedFuture(false)
+                            : budget.prepay(Math.min(bytes, ledger.decodedBytesMax()));
+            if (!paid.getNow(false)) {
+                throw new Postponed(paid);
+            }
+        }
+    }
+
+    private RequestFailure tooManyFields() {
+        return RequestFailure.dropped(
+                FailureCategory.OVERLOADED,
+                runtime.memory().exceededBy("the decoded requests") + ": send less at once");
     }
 
     private static <T> Request<T> decode(Decoder<T> decoder) {

@@ -1,8 +1,9 @@
 package io.balsa.server.service.request;
 
-import org.jspecify.annotations.Nullable;
+import io.balsa.server.service.memory.Account;
+import io.balsa.server.service.memory.MemoryBudget;
 
-import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /// The memory that is accounted to the request of a call.
 ///
@@ -18,10 +19,9 @@ public interface RequestMemory {
     /// @return false if there is no capacity for that. The service must then end the call
     boolean stayOpen(long bytes);
 
-    /// Sets memory aside for the response.
-    ///
-    /// @return null, unless the response must wait: then it completes when there is memory
-    default @Nullable CompletableFuture<?> prepayResponse(long bytes) {
+    /// The call's budget in an account, or null if it is not charged. That for responses is always
+    /// the same one, and is settled when the call ends.
+    default @Nullable MemoryBudget budget(Account account) {
         return null;
     }
 }

@@ -106,7 +106,7 @@ class LedgerTest {
     @Test
     void prepaidMemoryServesItsBudgetWhileOthersTakeAllTheRest() {
         var budget = budget(RESPONSES, "a", true, 0);
-        assertThat(budget.prepay(2 << 20)).isNull();
+        assertThat(budget.prepay(2 << 20)).isCompletedWithValue(true);
         fill(budget(RESPONSES, "a", true, 0));
         var full = used();
 
@@ -124,10 +124,10 @@ class LedgerTest {
     void aPrepaymentWaitsUnlessItIsSettledOrCanNeverFit() {
         var first = budget(RESPONSES, "a", true, 0);
         var abandoned = budget(RESPONSES, "a", true, 0);
-        assertThat(first.prepay(BYTES / 2)).isNull();
+        assertThat(first.prepay(BYTES / 2)).isCompletedWithValue(true);
         var never = abandoned.prepay(BYTES / 2);
         var second = budget(RESPONSES, "a", true, 0).prepay(BYTES / 2);
-        assertThat(budget(RESPONSES, "a", true, 0).prepay(BYTES)).isNull();
+        assertThat(budget(RESPONSES, "a", true, 0).prepay(BYTES)).isCompletedWithValue(false);
         assertThat(second).isNotDone();
 
         abandoned.settle();
