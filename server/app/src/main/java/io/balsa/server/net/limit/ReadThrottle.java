@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.server.service.admission.Pacer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -22,15 +23,13 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
 
 /// Slows down a connection that wastes the time of its event loop, which it shares with others.
 ///
 /// The port reports a *penalty* for each unit of work that is cheap for the client and not limited
 /// by a memory budget, such as a call that is rejected immediately. A few penalties are free. Each
-/// further one pauses reading briefly. The pause is multiplied by the number of the owner's paused
-/// connections, so opening more connections gains nothing.
+/// further one is charged to the owner, and pauses reading until that has paid for those of all its
+/// connections, so opening more of them gains nothing.
 ///
 /// One 64 KiB read can hold thousands of calls, and all other connections wait while they are
 /// processed. Reads are therefore small until the owner is trusted, and while it has paused
@@ -51,8 +50,6 @@ public final class ReadThrottle extends ChannelDuplexHandler {
     /// About twenty times the cost of rejecting a call and sending the error.
     private static final long PENALTY_NANOS = MICROSECONDS.toNanos(1_000);
 
-    private static final long PAUSE_NANOS_MAX = SECONDS.toNanos(10);
-
     /// How long reads stay small after a pause.
     private static final long PROBATION_NANOS = SECONDS.toNanos(1);
 
@@ -60,19 +57,22 @@ public final class ReadThrottle extends ChannelDuplexHandler {
     /// pause.
     private static final int READS_WHILE_PAUSED_MAX = 4;
 
-    /// The number of paused connections of each owner of a port. Thread-safe.
+    /// The penalties of a port. Thread-safe.
     public static final class Pauses {
-        private final ConcurrentMap<Object, Integer> byOwner = new ConcurrentHashMap<>();
+        private final Pacer free = new Pacer(FREE_PENALTIES_MAX * FREE_PENALTY_INTERVAL_NANOS);
+        private final Pacer owners = new Pacer(0);
     }
 
-    private final ConcurrentMap<Object, Integer> pauses;
+    private final Pauses pauses;
+
+    /// Stands for this connection, without keeping it in memory.
+    private final Object connection = new Object();
+
     private @Nullable ChannelHandlerContext context;
     private Object owner;
     private boolean isTrusted;
 
-    private long freePenalties = FREE_PENALTIES_MAX;
-    private long refilledAtNanos;
-    private long unpaidPenalties;
+    private long resumeAtNanos;
     private long probationEndNanos;
     private boolean isPaused;
     private boolean wantsToRead = true;
@@ -83,15 +83,14 @@ public final class ReadThrottle extends ChannelDuplexHandler {
 
     /// @param owner the owner until the first request is classified
     public ReadThrottle(Pauses pauses, Object owner) {
-        this.pauses = pauses.byOwner;
+        this.pauses = pauses;
         this.owner = owner;
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext added) {
         context = added;
-        refilledAtNanos = now();
-        probationEndNanos = refilledAtNanos;
+        probationEndNanos = now();
         var adaptive = new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(READS_PER_TURN);
         RecvByteBufAllocator reads = () -> new Reads((ExtendedHandle) adaptive.newHandle());
         added.channel().config().setRecvByteBufAllocator(reads);
@@ -116,17 +115,18 @@ public final class ReadThrottle extends ChannelDuplexHandler {
     }
 
     public void penalize(long penalties) {
-        if (penalties <= 0) {
-            return;
+        var unpaid = penalties;
+        while (unpaid > 0
+                && pauses.free.tryCharge(connection, FREE_PENALTY_INTERVAL_NANOS, now())) {
+            unpaid--;
         }
-        var refill = (now() - refilledAtNanos) / FREE_PENALTY_INTERVAL_NANOS;
-        refilledAtNanos += refill * FREE_PENALTY_INTERVAL_NANOS;
-        freePenalties = Math.min(FREE_PENALTIES_MAX, freePenalties + refill);
-        var free = Math.min(penalties, freePenalties);
-        freePenalties -= free;
-        unpaidPenalties += penalties - free;
-        if (unpaidPenalties > 0 && !isPaused) {
-            pause();
+        if (unpaid > 0) {
+            resumeAtNanos = now() + pauses.owners.charge(owner, unpaid * PENALTY_NANOS, now());
+            if (!isPaused) {
+                isPaused = true;
+                setReading(wantsToRead);
+                resumeLater();
+            }
         }
     }
 
@@ -186,21 +186,13 @@ public final class ReadThrottle extends ChannelDuplexHandler {
         }
     }
 
-    /// A pause counts for its owner to the end, even if the client disconnects to escape it.
-    private void pause() {
-        var payer = owner;
-        var connections = pauses.merge(payer, 1, Integer::sum);
-        var nanos = Math.min(PAUSE_NANOS_MAX, unpaidPenalties * PENALTY_NANOS * connections);
-        unpaidPenalties = 0;
-        isPaused = true;
-        setReading(wantsToRead);
-        var _ = context().executor().schedule(() -> resume(payer), nanos, NANOSECONDS);
+    private void resumeLater() {
+        var _ = context().executor().schedule(this::resume, resumeAtNanos - now(), NANOSECONDS);
     }
 
-    private void resume(Object payer) {
-        pauses.computeIfPresent(payer, (_, count) -> count == 1 ? null : count - 1);
-        if (unpaidPenalties > 0) {
-            pause();
+    private void resume() {
+        if (resumeAtNanos - now() > 0) {
+            resumeLater();
             return;
         }
         isPaused = false;
@@ -213,7 +205,9 @@ public final class ReadThrottle extends ChannelDuplexHandler {
     }
 
     private boolean readsLittle() {
-        return !isTrusted || now() - probationEndNanos < 0 || pauses.containsKey(owner);
+        return !isTrusted
+                || now() - probationEndNanos < 0
+                || pauses.owners.pauseNanos(owner, now()) > 0;
     }
 
     private long now() {

@@ -1,12 +1,14 @@
 package io.balsa.server.service.auth;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.server.service.admission.Pacer;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
 
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 
 /// Limits how many invalid signatures a member verifies per second from each network. There is no
@@ -14,10 +16,13 @@ import java.util.Set;
 final class ForgeryBudget {
     static final int PER_NETWORK_MAX = 10;
 
+    private static final long COST_NANOS = SECONDS.toNanos(1) / PER_NETWORK_MAX;
+
     private final InstantSource clock;
 
+    private final Pacer networks = new Pacer(PER_NETWORK_MAX * COST_NANOS);
+
     // Guarded by this, and cleared every second.
-    private final Map<Object, Integer> byNetwork = new HashMap<>();
     private final Set<String> forged = new HashSet<>();
     private long second;
 
@@ -33,26 +38,21 @@ final class ForgeryBudget {
         var now = clock.millis() / 1_000;
         if (now != second) {
             second = now;
-            byNetwork.clear();
             forged.clear();
         }
         if (forged.contains(token)) {
             return false;
         }
-        if (byNetwork.getOrDefault(network, 0) >= PER_NETWORK_MAX) {
-            throw exhausted();
+        if (networks.pauseNanos(network, MILLISECONDS.toNanos(clock.millis())) + COST_NANOS > 0) {
+            throw RequestFailure.rejected(
+                    FailureCategory.OVERLOADED, "too many invalid tokens from this network");
         }
         return true;
     }
 
-    private static RequestFailure exhausted() {
-        return RequestFailure.rejected(
-                FailureCategory.OVERLOADED, "too many invalid tokens from this network");
-    }
-
     /// The token's signature was invalid.
     synchronized void charge(Object network, String token) {
-        byNetwork.merge(network, 1, Integer::sum);
+        networks.charge(network, COST_NANOS, MILLISECONDS.toNanos(clock.millis()));
         forged.add(token);
     }
 }

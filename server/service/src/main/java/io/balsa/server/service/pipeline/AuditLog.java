@@ -66,7 +66,7 @@ final class AuditLog {
     /// throttles a client with long descriptions before the log has to drop lines.
     long pauseNanos(Call call, @Nullable AuditEvent event) {
         return event != null && isRecorded(event)
-                ? volume.charge(call.owner(), 0, clock.nanoTime())
+                ? volume.pauseNanos(call.owner(), clock.nanoTime())
                 : 0;
     }
 

@@ -1,15 +1,15 @@
 package io.balsa.server.service.watch;
 
+import io.balsa.server.service.admission.Pacer;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.Predicate;
 
-/// The run queue of owners that have work, ordered by least recent time use.
-///
-/// Each owner has a token bucket, stored as one number: the time at which its work is paid for.
-/// Work moves that time forward, and an owner whose time lies in the future has to wait.
+/// The run queue of owners that have work, ordered by least recent time use. An owner with
+/// competitors is charged for its time, and waits while it is over its rate.
 final class OwnerQueue {
     /// How long an owner is served before the next one is chosen.
     static final long SLICE_NANOS = 500_000;
@@ -25,8 +25,8 @@ final class OwnerQueue {
     private static final long CREDIT_NANOS_MAX = 100_000_000;
 
     private final Queue<WatchOwner> owners =
-            new PriorityQueue<>(
-                    (one, other) -> Long.signum(one.paidUntilNanos - other.paidUntilNanos));
+            new PriorityQueue<>((one, other) -> Long.signum(one.dueNanos - other.dueNanos));
+    private final Pacer pacer = new Pacer(CREDIT_NANOS_MAX);
     private final int price;
     private final Predicate<WatchOwner> hasCompetitors;
 
@@ -36,17 +36,9 @@ final class OwnerQueue {
         this.hasCompetitors = hasCompetitors;
     }
 
-    /// Gives a new owner credit for one slice. Any more would reward closing all streams and
-    /// reconnecting.
-    void grantInitialCredit(WatchOwner owner, long now) {
-        owner.paidUntilNanos = now - price * SLICE_NANOS;
-    }
-
     /// Adds an owner that is not in the queue.
     void add(WatchOwner owner, long now) {
-        if (now - owner.paidUntilNanos > CREDIT_NANOS_MAX) {
-            owner.paidUntilNanos = now - CREDIT_NANOS_MAX;
-        }
+        owner.dueNanos = now + pacer.pauseNanos(owner.principal, now);
         owner.isQueued = true;
         owners.add(owner);
     }
@@ -67,17 +59,17 @@ final class OwnerQueue {
         if (first == null) {
             return Long.MAX_VALUE;
         }
-        var debt = first.paidUntilNanos - now;
+        var debt = first.dueNanos - now;
         return debt > 0 && hasCompetitors.test(first) ? debt : 0;
     }
 
     /// Charges an owner that is not in the queue for the slice that has just ended.
     void charge(WatchOwner owner, long start, long now) {
-        owner.paidUntilNanos += price * Math.min(now - start, CHARGE_NANOS_MAX);
-        owner.paidUntilNanos += (price - 1L) * owner.unpaidRequests * REQUEST_NANOS;
-        owner.unpaidRequests = 0;
-        if (owner.paidUntilNanos - now > 0 && !hasCompetitors.test(owner)) {
-            owner.paidUntilNanos = now;
+        if (hasCompetitors.test(owner)) {
+            var ofRequests = (price - 1L) * owner.unpaidRequests * REQUEST_NANOS;
+            var ofSlice = price * Math.min(now - start, CHARGE_NANOS_MAX);
+            pacer.charge(owner.principal, ofSlice + ofRequests, start);
         }
+        owner.unpaidRequests = 0;
     }
 }

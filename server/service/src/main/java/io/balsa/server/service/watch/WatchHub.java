@@ -199,7 +199,6 @@ public final class WatchHub implements AutoCloseable {
         if (owner == null) {
             var shared = new EventDispatcher.Shared(log, this::encode, disk, random);
             owner = new WatchOwner(principal, shared, this::submit);
-            queue.grantInitialCredit(owner, clock.getAsLong());
         }
         owner.streams++;
         return owner;
@@ -297,18 +296,18 @@ public final class WatchHub implements AutoCloseable {
         }
         start = now;
         for (var owner = queue.poll(now); owner != null; ) {
-            now = serve(owner);
+            now = serve(owner, start + OwnerQueue.SLICE_NANOS);
             owner = now - start < OwnerQueue.SLICE_NANOS ? queue.poll(now) : null;
         }
         statistics = new WatchStatistics(streams.size(), budget.watches(), behind, events);
     }
 
-    /// Serves an owner until its round or its slice ends. Returns the time.
-    private long serve(WatchOwner owner) {
+    /// Serves an owner until its round or the turn ends. Returns the time.
+    private long serve(WatchOwner owner, long endNanos) {
         var start = clock.getAsLong();
         var hasMore = true;
         while (hasMore) {
-            hasMore = owner.step() && clock.getAsLong() - start < OwnerQueue.SLICE_NANOS;
+            hasMore = owner.step() && clock.getAsLong() - endNanos < 0;
         }
         lastTasks.forEach(Runnable::run);
         lastTasks.clear();

@@ -36,8 +36,8 @@ final class WatchOwner {
     final JobStack jobs = new JobStack();
     final EventDispatcher dispatcher;
 
-    /// The time at which it has paid for all its work: see [OwnerQueue].
-    long paidUntilNanos;
+    /// When it may be served next: see [OwnerQueue].
+    long dueNanos;
 
     boolean isQueued;
 

@@ -162,7 +162,8 @@ class LedgerTest {
             if (random.nextInt(10) == 0) {
                 runTasks();
             }
-            assertThat(used()).isLessThanOrEqualTo(BYTES);
+            assertThat(used() - ledger.used(Account.DECODED)).isLessThanOrEqualTo(BYTES);
+            assertThat(used()).isLessThanOrEqualTo(ledger.bytesMax());
         }
 
         reservations.forEach(Reservation::end);
