@@ -40,7 +40,7 @@ class PasswordsTest {
         assertThat(Passwords.isHash(others)).isTrue();
         assertThat(Passwords.isHash(hash)).isTrue();
         assertThat(Passwords.isHash(hash.replaceFirst("m=\\d+", "m=999999"))).isFalse();
-        assertThat(Passwords.isHash(hash.replaceFirst("t=\\d+", "t=3"))).isFalse();
+        assertThat(Passwords.isHash(hash.replaceFirst("t=\\d+", "t=6"))).isFalse();
         assertThat(Passwords.isHash(hash + "A")).isFalse();
     }
 
