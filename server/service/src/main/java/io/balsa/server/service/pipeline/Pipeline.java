@@ -216,16 +216,13 @@ public final class Pipeline {
                             prepay(call, message.decodedBytes(), memory);
                             return audit.describeAhead(decode(decoder));
                         })
-                .handleAsync(
-                        (request, failure) ->
-                                failure == null
-                                        ? completedFuture(request)
-                                        : FailureCauses.of(failure) instanceof Postponed decoding
-                                                ? validateLater(
-                                                        call, message, decoder, memory, decoding)
-                                                : completedFuture(Request.<T>invalid(failure)),
-                        call.executor())
-                .thenCompose(request -> request);
+                .thenApplyAsync(request -> request, call.executor())
+                .exceptionallyComposeAsync(
+                        failure ->
+                                FailureCauses.of(failure) instanceof Postponed decoding
+                                        ? validateLater(call, message, decoder, memory, decoding)
+                                        : completedFuture(Request.invalid(failure)),
+                        call.executor());
     }
 
     private <T> CompletableFuture<Request<T>> validateLater(
