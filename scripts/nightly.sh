@@ -58,7 +58,7 @@ haproxy         | haproxy etcdctl openssl | tests/compatibility/haproxy/run.sh
 seaweedfs       | weed python | tests/compatibility/seaweedfs/run.sh
 h2spec          | go openssl | tests/compatibility/h2spec/run.sh
 grpc-interop    | go | tests/compatibility/grpc-interop/run.sh
-go-client       | go openssl | tests/compatibility/go-client/run.sh
+go-client       | go openssl etcd | tests/compatibility/go-client/run.sh
 kubernetes      | go | tests/compatibility/kubernetes/run.sh
 kubeadm         | kubernetes etcdctl ip jq | tests/compatibility/kubeadm/run.sh
 control-plane   | kubernetes etcdctl etcdutl ip jq | tests/compatibility/control-plane/run.sh
