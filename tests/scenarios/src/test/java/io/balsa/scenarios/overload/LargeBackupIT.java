@@ -68,7 +68,7 @@ class LargeBackupIT {
                 "--set=cluster.name=new");
         assertThat(run(launcher, "data", "verify", "" + restored)).contains("The data is intact.");
         var again = cluster.directory().resolve("again.db");
-        assertThat(run(launcher, "data", "snapshot", "" + restored, "" + again))
+        assertThat(run(launcher, "data", "salvage", "" + restored, "" + again))
                 .contains("%,d keys".formatted(KEYS));
     }
 
