@@ -154,8 +154,7 @@ public final class Pipeline {
     /// Runs an authorized request, or one step of it.
     <T> CompletableFuture<T> run(Call call, Request<T> step) {
         var result = admit(call, step).thenCompose(permit -> execute(call, step, permit));
-        var event = step.event();
-        if (event == null || event.isChange()) {
+        if (!step.isRead()) {
             return result;
         }
         return result.exceptionallyCompose(failure ->

@@ -89,11 +89,13 @@ public record Request<T>(
     /// Encodes the result, on a worker unless it is small. Encoding counts against the request's
     /// budget.
     public <R> Request<R> map(Encoder<? super T, R> encoder, Predicate<? super T> isSmall) {
+        var isRead = isRead();
+        var isChange = event != null && event.isChange();
         return withAction(call ->
                 action.execute(call)
                         .thenCompose(result -> {
-                            prepay(call, result);
-                            return encode(call, result, encoder, isSmall.test(result));
+                            prepay(call, result, isRead);
+                            return encode(call, result, encoder, isSmall.test(result), isChange);
                         }));
     }
 
@@ -101,22 +103,30 @@ public record Request<T>(
     /// to its release.
     public <R> Request<R> mapUnlessLarge(
             Encoder<? super T, R> encoder, Function<StoreResult, R> large) {
+        var isRead = isRead();
+        var isChange = event != null && event.isChange();
         return withAction(call ->
                 action.execute(call)
                         .thenCompose(result -> {
-                            prepay(call, result);
+                            prepay(call, result, isRead);
                             if (!(result instanceof StoreResult stored) || stored.isSmall()) {
-                                return encode(call, result, encoder, true);
+                                return encode(call, result, encoder, true, isChange);
                             }
                             return stored.isLarge()
                                     ? completedFuture(large.apply(stored))
-                                    : encode(call, result, encoder, false);
+                                    : encode(call, result, encoder, false, isChange);
                         }));
     }
 
-    /// Drops the result of a read for whose response the client has no memory yet.
-    private void prepay(Call call, T result) {
-        if (result instanceof StoreResult stored && event != null && !event.isChange()) {
+    /// Whether it is known to change nothing, so that its action may be executed again.
+    boolean isRead() {
+        return event != null && !event.isChange();
+    }
+
+    /// Drops the result of a read for whose response the client has no memory yet. Static, because
+    /// a callback that retained this request would retain its message.
+    private static void prepay(Call call, @Nullable Object result, boolean isRead) {
+        if (result instanceof StoreResult stored && isRead) {
             var memory = call.prepayResponse(stored.responseBytes());
             if (memory != null) {
                 stored.release();
@@ -125,8 +135,8 @@ public record Request<T>(
         }
     }
 
-    private <R> CompletableFuture<R> encode(
-            Call call, T result, Encoder<? super T, R> encoder, boolean isSmall) {
+    private static <T, R> CompletableFuture<R> encode(
+            Call call, T result, Encoder<? super T, R> encoder, boolean isSmall, boolean isChange) {
         Callable<R> encoding = () -> encoder.encode(result);
         if (isSmall) {
             return call.encodeSmall(encoding);
@@ -138,7 +148,7 @@ public record Request<T>(
                                 stored.release();
                             }
                         });
-        return event != null && event.isChange()
+        return isChange
                 ? encoded.exceptionallyCompose(
                         failure -> failedFuture(RequestFailure.afterWrite(failure)))
                 : encoded;
