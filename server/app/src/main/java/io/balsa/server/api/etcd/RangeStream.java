@@ -30,7 +30,7 @@ final class RangeStream {
     private static final int FIRST_KEYS = 10;
 
     /// The target chunk size, to which the number of keys per chunk adapts.
-    private static final long CHUNK_BYTES = 1 << 20;
+    private static final long CHUNK_BYTES = 512 << 10;
 
     private final StoreRequests requests;
     private final Call call;
@@ -44,7 +44,10 @@ final class RangeStream {
     private int sentKeys;
 
     private long chunkKeys = FIRST_KEYS;
+
+    /// The first chunk, without its key-values.
     private @Nullable StoreResult first;
+
     private boolean isReading;
     private boolean isDone;
 
@@ -131,7 +134,8 @@ final class RangeStream {
         }
         var chunk = (RangeResult) reply.result();
         if (first == null) {
-            first = reply;
+            var counted = new RangeResult(chunk.revision(), List.of(), false, chunk.count());
+            first = new StoreResult(reply.at(), counted);
         }
         isDone = !chunk.more() || sentKeys + chunk.keyValues().size() == rest.limit();
         client.send(
