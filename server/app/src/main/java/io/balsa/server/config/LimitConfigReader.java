@@ -23,9 +23,9 @@ final class LimitConfigReader {
     private static final int COUNT_MAX = 64 << 20;
     private static final int LEASES_MAX = 500_000;
 
-    /// The queues that share [HeapPart#REPLICATION]: the uncommitted, unapplied and cached entries,
-    /// those in flight to each of two followers, and the inbox, which counts twice.
-    private static final int QUEUES = 7;
+    /// The cached entries, and those in flight to each of two followers, take half of
+    /// [HeapPart#REPLICATION]. The other half is for commands that other members forward.
+    private static final int QUEUES = 6;
 
     private final Settings settings;
 
@@ -104,11 +104,10 @@ final class LimitConfigReader {
                 defaults.inboxRequestsMax(),
                 defaults.inboxRequestBytesMax(), // Their clients are charged for them.
                 defaults.inboxMessagesMax(),
-                // Messages that a leader has in flight should not be dropped.
-                2 * queueBytes(defaults.inboxMessageBytesMax() / 2),
+                commandBytes(defaults.inboxMessageBytesMax()),
                 count("reads_max", defaults.readsMax()),
                 queueBytes(defaults.entryCacheBytesMax()),
-                queueBytes(defaults.unappliedBytesMax()),
+                defaults.unappliedBytesMax(), // They are read from the log.
                 defaults.requestTimeoutNanos());
     }
 
@@ -120,6 +119,13 @@ final class LimitConfigReader {
     /// queue takes an entry of any size.
     static long queueBytes(long defaultBytes) {
         return Math.min(heapBytes(HeapPart.REPLICATION) / QUEUES, defaultBytes);
+    }
+
+    /// The size of a queue that rejects commands when it is full, those of all clients alike. The
+    /// commands are charged to their clients, on the members that they called, and this is more
+    /// than the ledgers of three such members admit.
+    static long commandBytes(long defaultBytes) {
+        return Math.min(heapBytes(HeapPart.CLIENTS), defaultBytes);
     }
 
     static long heapBytes(HeapPart part) {

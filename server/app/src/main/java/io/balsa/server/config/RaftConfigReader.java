@@ -98,7 +98,7 @@ final class RaftConfigReader {
                 sizes.count("in_flight_messages_max", defaults.inFlightMessagesMax()),
                 LimitConfigReader.queueBytes(defaults.inFlightBytesMax()),
                 defaults.uncommittedEntriesMax(),
-                LimitConfigReader.queueBytes(defaults.uncommittedBytesMax()));
+                LimitConfigReader.commandBytes(defaults.uncommittedBytesMax()));
     }
 
     private RaftOptions options() {

@@ -27,7 +27,6 @@ import io.balsa.server.config.ServerConfig.Storage;
 import io.balsa.server.service.backup.BackupLocation;
 import io.balsa.server.service.backup.BackupSettings;
 import io.balsa.server.service.backup.archive.RestoreTarget;
-import io.balsa.server.service.memory.HeapPart;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,21 +151,6 @@ class EveryFieldTest {
         assertThat(parse("[limits]\nreads_max = 5").limits().member().readsMax()).isEqualTo(5);
     }
 
-    @Test
-    void theQueuesOfEntriesFitTheirPartOfTheHeap() throws Exception {
-        var config = parse("");
-        var member = config.limits().member();
-        var leader = config.raft().limits();
-
-        assertThat(
-                        member.inboxMessageBytesMax()
-                                + member.entryCacheBytesMax()
-                                + member.unappliedBytesMax()
-                                + leader.uncommittedBytesMax()
-                                + 2 * leader.inFlightBytesMax())
-                .isLessThanOrEqualTo(LimitConfigReader.heapBytes(HeapPart.REPLICATION));
-    }
-
     /// The other limits depend on the heap.
     private static Limits limits(int entries, int bytes, int inFlight) {
         return new Limits(
@@ -175,7 +159,7 @@ class EveryFieldTest {
                 inFlight,
                 LimitConfigReader.queueBytes(Limits.DEFAULT.inFlightBytesMax()),
                 Limits.DEFAULT.uncommittedEntriesMax(),
-                LimitConfigReader.queueBytes(Limits.DEFAULT.uncommittedBytesMax()));
+                LimitConfigReader.commandBytes(Limits.DEFAULT.uncommittedBytesMax()));
     }
 
     @Test
@@ -253,7 +237,7 @@ class EveryFieldTest {
         assertThat(config.raft().checksContracts()).isFalse();
         assertThat(config.limits().member())
                 .usingRecursiveComparison()
-                .ignoringFields("inboxMessageBytesMax", "entryCacheBytesMax", "unappliedBytesMax")
+                .ignoringFields("inboxMessageBytesMax", "entryCacheBytesMax")
                 .isEqualTo(NodeLimits.DEFAULT);
         assertThat(config.snapshots().transfer()).isEqualTo(SnapshotTransferLimits.DEFAULT);
         assertThat(config.snapshots().policy())
