@@ -18,7 +18,7 @@ import java.util.function.Function;
 /// Responds to each request of a stream, in order. The first failure ends the stream.
 ///
 /// It keeps reading while earlier requests are in progress. Its memory is bounded: it stops reading
-/// when too many are pending, and all of them count as [RequestMemory].
+/// when too many are pending or their [RequestMemory] is exhausted.
 final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
     /// The bytes that every stream may hold without a reservation.
     private static final int FREE_BYTES = 2 << 10;
@@ -42,6 +42,7 @@ final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
     private long waitingBytes;
     private long reservedBytes;
     private boolean isRequestPaused;
+    private int resumeAt;
     private boolean isHalfClosed;
     private boolean isDone;
 
@@ -68,7 +69,8 @@ final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
     @Override
     public void onNext(EncodedRequest<Q> request) {
         var bytes = REQUEST_BYTES + (long) BYTES_PER_BYTE * request.size();
-        if (!reserve(bytes)) {
+        var hasMemory = reserve(bytes);
+        if (!hasMemory && bytes > FREE_BYTES) {
             end();
             client.onError(errors.apply(overloaded()));
             return;
@@ -76,7 +78,8 @@ final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
         var result = service.apply(request);
         synchronized (this) {
             waiting.add(new Waiting<>(bytes, result));
-            isRequestPaused = waiting.size() >= waitingMax;
+            isRequestPaused = !hasMemory || waiting.size() >= waitingMax;
+            resumeAt = waiting.size() / 2;
             if (!isRequestPaused) {
                 client.request(1);
             }
@@ -98,8 +101,9 @@ final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
         if (waitingBytes <= FREE_BYTES + reservedBytes) {
             return true;
         }
-        reservedBytes = waitingBytes + RESERVED_STEP_BYTES;
-        return memory.stayOpen(reservedBytes);
+        var hasMemory = memory.stayOpen(waitingBytes + RESERVED_STEP_BYTES);
+        reservedBytes = hasMemory ? waitingBytes + RESERVED_STEP_BYTES : reservedBytes;
+        return hasMemory;
     }
 
     private void release(long bytes) {
@@ -124,7 +128,7 @@ final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
         if (isDone) {
             return;
         }
-        if (isRequestPaused && waiting.size() <= waitingMax / 2) {
+        if (isRequestPaused && waiting.size() <= resumeAt) {
             isRequestPaused = false;
             client.request(1);
         }
