@@ -95,7 +95,7 @@ public final class ClientConnection {
         this.channel = channel;
         this.port = port;
         this.owner = new Classification(address, false, Reserve.NONE);
-        this.input = budget(Account.INPUT, owner).reservation();
+        this.input = inputOf(owner);
         port.memory().ledger().addConnections(1);
         channel.closeFuture()
                 .addListener(_ -> {
@@ -163,7 +163,7 @@ public final class ClientConnection {
             if (!call.equals(owner)) {
                 owner = call;
                 input.end();
-                input = budget(Account.INPUT, call).reservation();
+                input = inputOf(call);
                 throttle.setOwner(call, call.isTrusted());
             }
         }
@@ -173,6 +173,11 @@ public final class ClientConnection {
     /// Sets the memory that HTTP/2 holds for no request. Returns false if that exceeds the budget.
     public boolean holdInput(long bytes) {
         return input.resize(bytes) || bytes <= ClientPortLimits.ALLOWANCE_BYTES;
+    }
+
+    /// It counts as a connection of its own, so that calls which wait cannot use up its share.
+    private Reservation inputOf(Classification call) {
+        return port.memory().ledger().budget(Account.INPUT, call, allowance).reservation();
     }
 
     /// The budget of a call on this connection. Thread-safe.
