@@ -12,6 +12,7 @@ import io.balsa.server.net.grpc.GrpcCalls;
 import io.balsa.server.net.grpc.MessageBatches;
 import io.balsa.server.net.large.LazyMessage;
 import io.balsa.server.net.large.MessageSink;
+import io.balsa.server.service.memory.Account;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Pipeline;
@@ -57,6 +58,11 @@ final class WatchCall implements WatchClient {
     /// The smallest possible key.
     private static final Bytes FIRST_KEY = Bytes.owning(new byte[1]);
 
+    private static final Status NO_MEMORY =
+            Status.UNAVAILABLE.withDescription(
+                    "balsa: there was no memory for the next events within"
+                            + " limits.response_timeout_ms: use another member");
+
     private final ServerCall<?, EncodedResponse> call;
     private final WatchResponses responses;
     private final WatchHub hub;
@@ -76,6 +82,7 @@ final class WatchCall implements WatchClient {
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
     private volatile boolean isSendingLarge;
+    private volatile boolean awaitsMemory;
 
     /// The responses that follow the large one. Only the hub's thread uses it.
     private final List<EncodedResponse> heldBack = new ArrayList<>();
@@ -117,6 +124,7 @@ final class WatchCall implements WatchClient {
     public boolean isReady() {
         if (!isPaused
                 && !isSendingLarge
+                && !awaitsMemory
                 && (batches == null ? call.isReady() : !batches.isSlow())) {
             return true;
         }
@@ -124,8 +132,45 @@ final class WatchCall implements WatchClient {
         return canResume();
     }
 
+    /// Many streams may want a copy of a large value at once. They take turns.
+    @Override
+    public boolean isReadyFor(long bytes) {
+        if (!isReady()) {
+            return false;
+        }
+        var memory = caller.prepayResponse(bytes);
+        if (memory != null) {
+            awaitsMemory = true;
+            isPaused = true;
+            var _ =
+                    caller.runtime()
+                            .scheduler()
+                            .completeOnTimeout(memory, false, timeoutNanos)
+                            .thenAcceptAsync(this::onMemory, caller.executor());
+        }
+        return memory == null;
+    }
+
+    private void onMemory(boolean isInTime) {
+        if (isInTime) {
+            awaitsMemory = false;
+            resumeIfReady();
+        } else {
+            close(NO_MEMORY);
+        }
+    }
+
+    private void refund() {
+        var budget = caller.memory().budget(Account.RESPONSES);
+        if (budget != null && !isSendingLarge) {
+            budget.refund();
+        }
+    }
+
     private boolean canResume() {
-        return !isSendingLarge && (batches == null ? call.isReady() : batches.hasCaughtUp());
+        return !isSendingLarge
+                && !awaitsMemory
+                && (batches == null ? call.isReady() : batches.hasCaughtUp());
     }
 
     /// The connection is ready again, or some responses were sent.
@@ -207,6 +252,7 @@ final class WatchCall implements WatchClient {
 
     private void onLargeSent() {
         isSendingLarge = false;
+        refund();
         heldBack.forEach(this::send);
         heldBack.clear();
         resumeIfReady();
@@ -283,7 +329,10 @@ final class WatchCall implements WatchClient {
             return;
         }
         if (batches.add(response.parts())) {
-            hub.atEndOfTurn(batches::send);
+            hub.atEndOfTurn(() -> {
+                batches.send();
+                refund();
+            });
         }
     }
 

@@ -11,6 +11,7 @@ import io.balsa.server.net.large.MessageEncoding;
 import io.balsa.server.net.large.MessagePieces.Piece;
 import io.balsa.server.net.large.MessageSink;
 import io.balsa.server.net.limit.UnexpectedErrorLog;
+import io.balsa.server.service.memory.Account;
 import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
@@ -153,10 +154,18 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody, 
                     if (!caller.await(body).write(line)) {
                         endWithoutMemory();
                     }
+                    refund();
                     pendingBytes.addAndGet(-bytes);
                     onWritable();
                 },
                 release);
+    }
+
+    private void refund() {
+        var budget = connection.memory().budget(Account.RESPONSES);
+        if (budget != null) {
+            budget.refund();
+        }
     }
 
     @Override

@@ -360,6 +360,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
                 fail(responsesFull(size));
             } else {
                 send(data(framed(message, encoded, size), 1, () -> onWritten(release)));
+                memory.responseBudget().refund();
             }
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);

@@ -46,7 +46,10 @@ public final class MemoryBudget {
     ///   be
     public CompletableFuture<Boolean> prepay(long bytes) {
         isPrepaying = true;
-        var more = bytes - prepaid;
+        long more;
+        synchronized (this) {
+            more = bytes - unused;
+        }
         if (more <= 0) {
             return completedFuture(true);
         }
@@ -88,7 +91,11 @@ public final class MemoryBudget {
         pool.release(this, bytes);
     }
 
-    private void refund() {
+    /// Returns what has been prepaid, and is not reserved.
+    public void refund() {
+        if (prepaid == 0) {
+            return;
+        }
         long bytes;
         synchronized (this) {
             bytes = unused;

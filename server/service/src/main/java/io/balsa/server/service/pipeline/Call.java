@@ -115,14 +115,10 @@ public final class Call implements CallerContext {
         return transport.memory();
     }
 
-    /// Sets memory aside for a response. A stream has flow control instead.
-    ///
-    /// @return null, unless the response must wait: then it completes when there is memory
-    @Nullable CompletableFuture<Boolean> prepayResponse(long bytes) {
+    @Override
+    public @Nullable CompletableFuture<Boolean> prepayResponse(long bytes) {
         var budget =
-                bytes < PREPAID_BYTES_MIN || endpoint.work() == WorkClass.WAITING || !mayWait
-                        ? null
-                        : memory().budget(Account.RESPONSES);
+                bytes < PREPAID_BYTES_MIN || !mayWait ? null : memory().budget(Account.RESPONSES);
         var paid = budget == null ? null : budget.prepay(bytes + bytes / 2 + PREPAID_BYTES_MIN);
         return paid == null || paid.isDone() ? null : paid;
     }

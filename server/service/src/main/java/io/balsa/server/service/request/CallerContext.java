@@ -38,6 +38,13 @@ public interface CallerContext {
     /// @param keys the maximum number of keys that the transaction may visit
     <T> CompletableFuture<T> dryRun(long keys, Callable<T> task);
 
+    /// Sets memory aside for the next response, until that has been sent.
+    ///
+    /// @return null, unless the response should wait: then it completes when there is memory
+    default @Nullable CompletableFuture<Boolean> prepayResponse(long bytes) {
+        return null;
+    }
+
     /// Blocks a worker or a background task: see [ServiceRuntime#await].
     default <T> T await(CompletableFuture<T> future) {
         return runtime().await(future);

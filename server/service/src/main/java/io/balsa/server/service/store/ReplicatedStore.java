@@ -189,10 +189,20 @@ public final class ReplicatedStore {
         var _ =
                 caller.compute(() -> StoreResult.compute(applied.result()))
                         .whenComplete((result, failure) -> {
-                            if (failure == null) {
+                            if (failure != null) {
+                                response.completeExceptionally(RequestFailure.afterWrite(failure));
+                                return;
+                            }
+                            // It holds no values while it waits, and computes them again.
+                            var bytes = new StoreResult(applied.id(), result).responseBytes();
+                            var memory = response.isDone() ? null : caller.prepayResponse(bytes);
+                            if (memory == null) {
                                 complete(response, applied.id(), result);
                             } else {
-                                response.completeExceptionally(RequestFailure.afterWrite(failure));
+                                var _ =
+                                        memory.thenRunAsync(
+                                                () -> deliver(caller, applied, response),
+                                                caller.runtime().background());
                             }
                         });
     }

@@ -64,6 +64,11 @@ public final class EventBatch {
         return events instanceof SelectedEvents || encoding(previous).bytes > ENCODED_BYTES_MAX;
     }
 
+    /// About how much memory a client needs to send it: for all events, or for a few pieces.
+    long sendingBytes(boolean previous) {
+        return isLarge(previous) ? ENCODED_BYTES_MAX / 2 : encoding(previous).bytes;
+    }
+
     /// The memory of a client.
     @FunctionalInterface
     public interface Budget<E extends Exception> {

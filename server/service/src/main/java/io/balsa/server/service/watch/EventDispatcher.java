@@ -254,7 +254,9 @@ final class EventDispatcher {
     /// Starts sending events, or pauses the watch if its client is not ready. A paused watch reads
     /// them again later.
     private void offerSelected(Watcher watcher, EventBatch events, long revision) {
-        if (!watcher.stream.client().isReady()) {
+        if (!watcher.stream
+                .client()
+                .isReadyFor(events.sendingBytes(watcher.options().previous()))) {
             remove(watcher);
             watcher.stream.enter(watcher, State.PAUSED);
         } else if (sendStep(watcher, events, revision)) {

@@ -10,6 +10,11 @@ public interface WatchClient {
     /// log.
     boolean isReady();
 
+    /// Like [#isReady], for events that need about this much memory until they are sent.
+    default boolean isReadyFor(long bytes) {
+        return isReady();
+    }
+
     /// A watch was created. Its events follow.
     ///
     /// @param revision of the store
