@@ -1,6 +1,7 @@
 package client
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"sync"
@@ -33,14 +34,17 @@ func together(t *testing.T, workers, count int, step func(int) error) {
 	}
 }
 
+// The client shares a stream only among contexts with the same metadata.
+func ownStream(t *testing.T, number int) context.Context {
+	return metadata.AppendToOutgoingContext(t.Context(), "stream", fmt.Sprint(number))
+}
+
 func TestLoadOfAStreamForEachWatch(t *testing.T) {
 	client := openOne(t, 0)
 	at := emptyPrefix(t, client)
 	var watches []clientv3.WatchChan
 	for i := range 5000 {
-		// The client shares a stream only among contexts with the same metadata.
-		own := metadata.AppendToOutgoingContext(t.Context(), "stream", fmt.Sprint(i))
-		watches = append(watches, client.Watch(own, at+"a"))
+		watches = append(watches, client.Watch(ownStream(t, i), at+"a"))
 	}
 	put(t, client, at+"a", "1")
 	for _, watch := range watches {
@@ -68,6 +72,10 @@ func TestLoadOfLargeValues(t *testing.T) {
 		_, err := client.Put(within(t), fmt.Sprint(at, i), value)
 		return err
 	})
+	together(t, 32, 32, func(i int) error {
+		_, err := client.Put(within(t), fmt.Sprint(at, i), value, clientv3.WithPrevKV())
+		return err
+	})
 	together(t, 256, 256, func(i int) error {
 		_, err := client.Get(within(t), fmt.Sprint(at, i%32))
 		return err
@@ -76,6 +84,23 @@ func TestLoadOfLargeValues(t *testing.T) {
 		_, err := client.Get(within(t), at, clientv3.WithPrefix())
 		return err
 	})
+}
+
+func TestLoadOfLargeEvents(t *testing.T) {
+	client := openOne(t, 0)
+	at := emptyPrefix(t, client)
+	var watches []clientv3.WatchChan
+	for i := range 200 {
+		watches = append(watches, client.Watch(ownStream(t, i), at+"a", clientv3.WithPrevKV()))
+	}
+	value := strings.Repeat("v", 400_000)
+	revisions := []int64{put(t, client, at+"a", value), put(t, client, at+"a", value)}
+	for _, watch := range watches {
+		next := events(t, watch)
+		for _, revision := range revisions {
+			expect(t, fmt.Sprint(next().Kv.ModRevision), fmt.Sprint(revision))
+		}
+	}
 }
 
 func TestLoadOfManyKeys(t *testing.T) {

@@ -34,6 +34,11 @@ kill_a_follower_soon
 until_killed run_go_tests "$all" "member $killed is killed" -test.run TestClientsSurviveTheLossOfAMember
 stop_three
 
+BALSA_JAVA_OPTS=-Xmx90m start_three
+step 'Run the tests of large values with the smallest heap'
+run_go_tests "$all" 'smallest heap' -test.run ^TestLoadOfLarge
+stop_three
+
 step 'Run the tests of load against etcd'
 etcd --data-dir "$work_dir/etcd" --listen-client-urls "http://$(client 1)" --advertise-client-urls "http://$(client 1)" \
   --listen-peer-urls "http://$(client 2)" >"$work_dir/etcd.log" 2>&1 9>&- &

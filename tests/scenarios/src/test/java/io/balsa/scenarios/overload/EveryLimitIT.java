@@ -10,6 +10,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.MethodDescriptor;
+import com.google.protobuf.Message;
 
 import io.balsa.scenarios.Cluster;
 import io.balsa.scenarios.MemberCommand;
@@ -145,7 +146,7 @@ class EveryLimitIT {
         }
         cluster.awaitLeader();
         root = as(target, logIn(target, "root"));
-        cleanUp("k", "l");
+        cleanUp("k", "m");
         for (var member : cluster.members()) {
             cluster.await("the state is freed", () -> metric(member, "state") < 1 << 20);
         }
@@ -167,6 +168,9 @@ class EveryLimitIT {
                                 .set("backup.url", backup));
         var target = cluster.member(1);
         cluster.put(target, "k", "v".repeat(20_000));
+        for (var i = 0; i < 5; i++) {
+            cluster.put(target, "l" + i, "v".repeat(700_000));
+        }
         root = cluster.connect(target);
         var auth = AuthGrpc.newBlockingStub(root);
         for (var name : List.of("root", "user")) {
@@ -221,15 +225,17 @@ class EveryLimitIT {
             } else if (endpoint.contains(" ")) {
                 attackRoute(siege, target.clientPort(), endpoint);
             } else {
-                attackRpc(siege, method(endpoint));
+                for (var plausible : ExtremeRequests.plausible(method(endpoint)).reversed()) {
+                    attackRpc(siege, method(endpoint), plausible);
+                }
             }
             cluster.requireRunning();
             compareHeapWithMetrics(target, endpoint + " " + siege.outcomes());
         }
     }
 
-    private void attackRpc(Siege siege, MethodDescriptor method) throws Exception {
-        var plausible = ExtremeRequests.plausible(method);
+    private void attackRpc(Siege siege, MethodDescriptor method, Message plausible)
+            throws Exception {
         var extremes = ExtremeRequests.of(plausible);
         var isPermitted = Endpoints.named(name(method)).access() != Endpoint.Access.ADMIN;
         var channels = List.of(siege.channel(1), siege.channel(1));

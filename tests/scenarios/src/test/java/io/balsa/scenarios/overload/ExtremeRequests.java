@@ -24,18 +24,20 @@ import java.util.stream.IntStream;
 /// For any endpoint, requests that each push one dimension of a plausible request to its limit, or
 /// beyond. Those of an RPC come from its schema, so a new field is covered without a change here.
 ///
-/// Keys from `k` to `l` exist, and all that is written begins with `x`.
+/// Small values from `k` to `l` exist, and large ones from `l0` on. all that is written begins with
+/// `x`.
 final class ExtremeRequests {
     private static final int LARGE_BYTES = 1_400_000;
     private static final int FIELDS_MAX = 190_000;
     private static final AtomicLong UNIQUE = new AtomicLong();
 
-    /// The requests that need more than an empty message. In Base64, `aw==` is `k`, `bA==` is `l`
-    /// and `eA==` is `x`.
+    /// The requests of the endpoints that need more than an empty message. In Base64, `aw==` is
+    /// `k`, `bA==` is `l`, `bDA=` is `l0`, `bQ==` is `m` and `eA==` is `x`.
     private static final Map<String, String> PLAUSIBLE =
             """
-            etcdserverpb.KV/Range  {"key":"aw==","rangeEnd":"bA=="}
-            etcdserverpb.KV/RangeStream  {"key":"aw==","rangeEnd":"bA=="}
+            etcdserverpb.KV/Range  {"key":"aw==","rangeEnd":"bA=="}  {"key":"bDA="}
+            etcdserverpb.KV/RangeStream  {"key":"aw==","rangeEnd":"bA=="}  \
+            {"key":"bA==","rangeEnd":"bQ=="}
             etcdserverpb.KV/Put  {"key":"eA==","prevKv":true}
             etcdserverpb.KV/DeleteRange  {"key":"eA==","prevKv":true}
             etcdserverpb.KV/Txn  {"compare":[{"key":"aw==","target":"VERSION","version":"0"}],\
@@ -47,9 +49,9 @@ final class ExtremeRequests {
             etcdserverpb.Lease/LeaseKeepAlive  {"ID":"1"}
             etcdserverpb.Lease/LeaseTimeToLive  {"ID":"1","keys":true}
             etcdserverpb.Auth/Authenticate  {"name":"user","password":"wrong"}
-            v3lockpb.Lock/Lock  {"name":"eA==","lease":"1"}
+            v3lockpb.Lock/Lock  {"name":"eA==","lease":"1"}  {"name":"eA=="}
             v3lockpb.Lock/Unlock  {"key":"eA=="}
-            v3electionpb.Election/Campaign  {"name":"eA==","lease":"1"}
+            v3electionpb.Election/Campaign  {"name":"eA==","lease":"1"}  {"name":"eA=="}
             v3electionpb.Election/Proclaim  {"leader":{"key":"eA==","rev":"1"}}
             v3electionpb.Election/Resign  {"leader":{"key":"eA==","rev":"1"}}
             v3electionpb.Election/Leader  {"name":"eA=="}
@@ -74,11 +76,15 @@ final class ExtremeRequests {
 
     private ExtremeRequests() {}
 
-    static Message plausible(MethodDescriptor method) throws InvalidProtocolBufferException {
+    static List<Message> plausible(MethodDescriptor method) throws InvalidProtocolBufferException {
         var name = method.getService().getFullName() + "/" + method.getName();
-        var request = DynamicMessage.newBuilder(method.getInputType());
-        JsonFormat.parser().merge(PLAUSIBLE.getOrDefault(name, "{}"), request);
-        return request.build();
+        var requests = new ArrayList<Message>();
+        for (var json : PLAUSIBLE.getOrDefault(name, "{}").split("  ", -1)) {
+            var request = DynamicMessage.newBuilder(method.getInputType());
+            JsonFormat.parser().merge(json, request);
+            requests.add(request.build());
+        }
+        return requests;
     }
 
     /// Each supplier returns other bytes every time, which no cache could share.
