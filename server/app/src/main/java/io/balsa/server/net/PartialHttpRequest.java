@@ -164,6 +164,12 @@ final class PartialHttpRequest implements RequestMemory {
         responses.settle();
     }
 
+    /// JSON has names, and values in Base64.
+    @Override
+    public long encodedBytes(long bytes) {
+        return bytes + bytes / 2;
+    }
+
     @Override
     public MemoryBudget budget(Account account) {
         return account == Account.RESPONSES ? responses : client.budget(account, owner);

@@ -2,6 +2,7 @@ package io.balsa.server.net.grpc;
 
 import io.balsa.server.net.large.GrpcEncoding;
 import io.balsa.server.net.large.MessageEncoding;
+import io.balsa.server.net.large.MessagePieces;
 import io.balsa.server.net.large.MessagePieces.Piece;
 import io.balsa.server.net.large.MessageSink;
 import io.grpc.StatusException;
@@ -40,7 +41,8 @@ final class FrameSink implements MessageSink {
         return reservation::release;
     }
 
-    /// The next piece is encoded while this one is being sent, so two are in memory at most.
+    /// The next piece is encoded while this one is being sent, so two are in memory at most, or one
+    /// that is larger than usual.
     @Override
     public CompletableFuture<?> write(Piece piece) throws StatusException {
         var data = piece.bytes();
@@ -51,8 +53,8 @@ final class FrameSink implements MessageSink {
             data.release();
             throw full;
         }
-        var previous = latest;
         var sent = new CompletableFuture<Boolean>();
+        var taken = data.capacity() > MessagePieces.PIECE_BYTES ? sent : latest;
         latest = sent;
         call.write(
                 data,
@@ -61,6 +63,6 @@ final class FrameSink implements MessageSink {
                     release.run();
                     sent.complete(true);
                 });
-        return previous;
+        return taken;
     }
 }

@@ -13,7 +13,7 @@ import java.util.ListIterator;
 /// pieces it holds only its position in the tree. One thread at a time may use it.
 public final class MessagePieces {
     /// Only a single leaf makes a piece larger.
-    private static final int PIECE_BYTES = 512 << 10;
+    public static final int PIECE_BYTES = 512 << 10;
 
     /// Room for what surrounds a leaf, so that a buffer rarely has to grow.
     private static final int FRAMING_BYTES = 128;
@@ -68,6 +68,9 @@ public final class MessagePieces {
             if (out.isReadable() && out.writerIndex() + bytes > PIECE_BYTES) {
                 position.children.previous();
                 return;
+            }
+            if (bytes > PIECE_BYTES) { // It would grow to twice the size.
+                out.capacity(Math.toIntExact(out.writerIndex() + bytes));
             }
             encoding.beforeChild(position.parent, isFirst, child, out);
             enter(child, out);

@@ -32,8 +32,8 @@ import java.util.concurrent.Executor;
 public final class Call implements CallerContext {
     private static final Object IN_PROCESS = new Object();
 
-    /// A smaller response fits what its connection has to itself. A larger one gets half as much
-    /// again, for JSON, and this much for the call.
+    /// A smaller response fits what its connection has to itself. A larger one gets twice this much
+    /// for its call.
     private static final int PREPAID_BYTES_MIN = 4 << 10;
 
     private final Pipeline pipeline;
@@ -119,7 +119,10 @@ public final class Call implements CallerContext {
     public @Nullable CompletableFuture<Boolean> prepayResponse(long bytes) {
         var budget =
                 bytes < PREPAID_BYTES_MIN || !mayWait ? null : memory().budget(Account.RESPONSES);
-        var paid = budget == null ? null : budget.prepay(bytes + bytes / 2 + PREPAID_BYTES_MIN);
+        var paid =
+                budget == null
+                        ? null
+                        : budget.prepay(memory().encodedBytes(bytes) + 2 * PREPAID_BYTES_MIN);
         return paid == null || paid.isDone() ? null : paid;
     }
 

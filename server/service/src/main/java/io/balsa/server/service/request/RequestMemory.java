@@ -19,6 +19,11 @@ public interface RequestMemory {
     /// @return false if there is no capacity for that. The service must then end the call
     boolean stayOpen(long bytes);
 
+    /// About what a response takes in the call's encoding, given its size as protobuf.
+    default long encodedBytes(long bytes) {
+        return bytes;
+    }
+
     /// The call's budget in an account, or null if it is not charged. That for responses is always
     /// the same one, and is settled when the call ends.
     default @Nullable MemoryBudget budget(Account account) {

@@ -20,6 +20,9 @@ public final class EventBatch {
     /// Only small events are joined: for others, the copy costs more than it saves the responses.
     private static final int JOINED_EVENT_BYTES_MAX = 512;
 
+    /// Two pieces of a large response, and a page of events.
+    private static final long PIECES_BYTES = (1 << 20) + SelectedEvents.HEAP_BYTES_MAX;
+
     private final List<WatchEvent> events;
     private final SharedPin pin;
     private @Nullable Encoding plain;
@@ -66,7 +69,7 @@ public final class EventBatch {
 
     /// About how much memory a client needs to send it: for all events, or for a few pieces.
     long sendingBytes(boolean previous) {
-        return isLarge(previous) ? ENCODED_BYTES_MAX / 2 : encoding(previous).bytes;
+        return isLarge(previous) ? PIECES_BYTES : encoding(previous).bytes;
     }
 
     /// The memory of a client.
