@@ -37,7 +37,8 @@ differential    | etcd | tests/compatibility/differential/run.sh $((20000 * scal
 
 static-analysis | | maven compile -pl tests/static-analysis "-Danalyzed.sources=*"
 planted-bugs    | | tagged "*Bugs*Test" -pl tests/simulation -am
-overload        | | tagged "**/scenarios/overload/*IT" -pl tests/scenarios -am
+overload        | | tagged "**/scenarios/overload/*IT,!EveryLimitIT" -pl tests/scenarios -am
+limits          | | tagged EveryLimitIT -pl tests/scenarios -am
 scenarios       | root mkfs | tagged "**/scenarios/**/*,!**/overload/*,!ChaosIT,!HostileApplicationsIT" -pl tests/scenarios -am -Dscenario.transport=$(pick grpc http tcp)
 slow-tests      | chromium | tagged "*Test,*IT,!*Bugs*Test,!RacesTest,!ShedLockKitIT,!**/scenarios/**/*" -T1 -Dfaults.seed=$seed
 documents       | etcd etcdctl jq | tests tests/scenarios DocumentedCommandsIT -Ddocs.pages=.
