@@ -435,11 +435,15 @@ public final class Http2Handler extends Http2ConnectionHandler {
         protected Http2Handler build() {
             var streamsMax = client.limits().callsPerConnectionMax();
             connection(newConnection(streamsMax));
-            initialSettings(
+            var settings =
                     new Http2Settings()
                             .initialWindowSize(client.streamWindowBytes())
-                            .maxConcurrentStreams(streamsMax)
-                            .maxHeaderListSize(client.limits().httpHeadBytesMax()));
+                            .maxHeaderListSize(client.limits().httpHeadBytesMax());
+            // Like etcd, it announces no limit by default: memory runs out before this one.
+            initialSettings(
+                    streamsMax < ClientPortLimits.CALLS_MAX
+                            ? settings.maxConcurrentStreams(streamsMax)
+                            : settings);
             validateRequiredPseudoHeaders(true);
             encoderIgnoreMaxHeaderListSize(true);
             decoderEnforceMaxRstFramesPerWindow(0, 0); // It would count every reset.

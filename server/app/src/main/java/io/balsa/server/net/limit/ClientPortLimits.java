@@ -29,6 +29,9 @@ public record ClientPortLimits(
     /// fits a health probe and its response.
     public static final int ALLOWANCE_BYTES = 6 << 10;
 
+    /// The default of [#callsPerConnectionMax].
+    public static final int CALLS_MAX = 1_000_000;
+
     private static final int CONNECTIONS_MAX = 10_000;
 
     /// How long the port waits for clients, in nanoseconds.
@@ -70,7 +73,7 @@ public record ClientPortLimits(
         var affordable = HeapPart.CONNECTIONS.bytes(heapBytes) / Ledger.CONNECTION_BYTES;
         return new ClientPortLimits(
                 (int) Math.min(CONNECTIONS_MAX, affordable),
-                1_000_000,
+                CALLS_MAX,
                 16 << 10,
                 2 << 20,
                 2 << 20,
