@@ -31,17 +31,19 @@ run_cases() {
   kill_member "$id"
 }
 
+# Without a limit on streams, h2spec would skip a case.
+options=(--set cluster.bootstrap=true --set limits.calls_per_connection_max=1000)
 members=2
 begin
 (cd "$here" && go build -o "$work_dir/h2spec" .) 9>&-
 
 step 'Plaintext'
-start 1 --set cluster.bootstrap=true
+start 1 "${options[@]}"
 run_cases 1
 
 step 'TLS'
 make_certificate
 scheme=https
 export CURL_CA_BUNDLE=$work_dir/ca.pem
-start 2 --set cluster.bootstrap=true --set "tls.cert_file=$work_dir/member.pem" --set "tls.key_file=$work_dir/member-key.pem"
+start 2 "${options[@]}" --set "tls.cert_file=$work_dir/member.pem" --set "tls.key_file=$work_dir/member-key.pem"
 run_cases 2 -tls
