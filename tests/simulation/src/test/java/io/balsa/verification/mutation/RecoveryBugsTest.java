@@ -74,6 +74,16 @@ class RecoveryBugsTest {
     }
 
     @Test
+    void findsARepairThatGivesUpWhatAnotherMemberHas() throws Exception {
+        BUGS.assertFound(
+                PlantedBug.inFile(
+                        "a record counts as lost although a member could not be asked",
+                        "server/store/src/main/java/io/balsa/kv/store/files/Rebuild.java",
+                        new Change("&& problems.isEmpty()", "")),
+                HealsOrNamesTheCommand.class);
+    }
+
+    @Test
     void findsNothingWhereNothingIsWrong() throws Exception {
         BUGS.assertFindsNothingWithoutABug();
     }

@@ -129,16 +129,6 @@ class StorageBugsTest {
     }
 
     @Test
-    void findsARepairThatGivesUpWhatAnotherMemberHas() throws Exception {
-        BUGS.assertFound(
-                inStore(
-                        "a record counts as lost although a member could not be asked",
-                        "files/Rebuild",
-                        new Change("&& problems.isEmpty()", "")),
-                DamageIsRepaired.class);
-    }
-
-    @Test
     void findsDamageThatIsReportedAsABug() throws Exception {
         BUGS.assertFound(
                 PlantedBug.inFile(
