@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 /// For any endpoint, requests that each push one dimension of a plausible request to its limit, or
 /// beyond. Those of an RPC come from its schema, so a new field is covered without a change here.
 ///
-/// Small values from `k` to `l` exist, and large ones from `l0` on. all that is written begins with
+/// Small values from `k` to `l` exist, and large ones from `l0` on. All that is written begins with
 /// `x`.
 final class ExtremeRequests {
     private static final int LARGE_BYTES = 1_400_000;
