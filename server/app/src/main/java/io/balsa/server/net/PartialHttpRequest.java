@@ -15,8 +15,8 @@ import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.net.limit.PortMemory;
 import io.balsa.server.net.limit.UnexpectedErrorLog;
 import io.balsa.server.service.memory.Account;
-import io.balsa.server.service.memory.Classification;
 import io.balsa.server.service.memory.MemoryBudget;
+import io.balsa.server.service.memory.Payer;
 import io.balsa.server.service.memory.Reservation;
 import io.balsa.server.service.request.Credentials;
 import io.balsa.server.service.request.RequestMemory;
@@ -64,7 +64,7 @@ final class PartialHttpRequest implements RequestMemory {
     private final PortMemory memory;
     private final ClientConnection client;
     private final Map<String, String> headers;
-    private final Classification owner;
+    private final Payer owner;
     private final Reservation memoryReservation;
 
     /// Replaces `memoryReservation` for a long-lived request.
@@ -109,10 +109,10 @@ final class PartialHttpRequest implements RequestMemory {
         var announced = HttpUtil.getContentLength(head, (long) limits.httpBodyBytesMax());
         checkBodyBytes(announced);
         this.bodyBytesMax = (int) announced;
-        this.responses = client.budget(Account.RESPONSES, owner);
-        this.inputReservation = client.budget(Account.INPUT, owner).reservation();
-        this.openCallReservation = client.budget(Account.STREAMS, owner).reservation();
-        var reserved = client.reserve(client.budget(Account.REQUESTS, owner), bytes(head));
+        this.responses = owner.budget(Account.RESPONSES);
+        this.inputReservation = owner.budget(Account.INPUT).reservation();
+        this.openCallReservation = owner.budget(Account.STREAMS).reservation();
+        var reserved = client.reserve(owner.budget(Account.REQUESTS), bytes(head));
         if (reserved == null) {
             throw new HttpRejection(503, memory.requestsFull());
         }
@@ -172,7 +172,7 @@ final class PartialHttpRequest implements RequestMemory {
 
     @Override
     public MemoryBudget budget(Account account) {
-        return account == Account.RESPONSES ? responses : client.budget(account, owner);
+        return account == Account.RESPONSES ? responses : owner.budget(account);
     }
 
     @Override

@@ -190,7 +190,7 @@ class FairSharingIT {
     void sendsNoBatchAfterOneThatWasDropped() throws Exception {
         var channel = grpc(port(echo(), MIB), "alice");
         var alice = new Classification("alice", true, Reserve.NONE);
-        fixture.ledger.budget(Account.RESPONSES, alice, "another").reservation().add(670_000);
+        fixture.ledger.newPayer(alice).budget(Account.RESPONSES).reservation().add(670_000);
 
         assertThat(stream(channel, EchoService.BATCHES, "x".repeat(70_000), "later"))
                 .isEqualTo("UNAVAILABLE ");

@@ -283,7 +283,7 @@ class Http2Test {
     void aCallThatIsResetWhileItWaitsForMemoryGetsNone() throws Exception {
         ledger = new Ledger(2 * MIB);
         var owner = new Classification("", true, Reserve.NONE);
-        var taken = ledger.budget(Account.REQUESTS, owner, "another").reservation();
+        var taken = ledger.newPayer(owner).budget(Account.REQUESTS).reservation();
         assertThat(taken.add(600_000)).isTrue();
         connect(PortFixture.echo(), MIB);
         call(1, EchoService.ONCE);

@@ -86,7 +86,7 @@ class MemoryLimitsIT {
         var client = fixture.keep(HttpClient.newBuilder().version(version).build());
         client.send(HttpRequest.newBuilder(PortFixture.uri(port, "/")).build(), discarding());
         var others = new Classification("others", true, Classification.Reserve.NONE);
-        var held = fixture.ledger.budget(Account.REQUESTS, others, "").reservation();
+        var held = fixture.ledger.newPayer(others).budget(Account.REQUESTS).reservation();
         assertThat(held.add(5 * MIB)).isTrue();
 
         var calls =

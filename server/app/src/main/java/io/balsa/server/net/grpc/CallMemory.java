@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNullElseGet;
 
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.service.memory.Account;
-import io.balsa.server.service.memory.Classification;
 import io.balsa.server.service.memory.MemoryBudget;
+import io.balsa.server.service.memory.Payer;
 import io.balsa.server.service.memory.Reservation;
 import io.balsa.server.service.request.RequestMemory;
 
@@ -23,7 +23,7 @@ final class CallMemory {
     private static final int MESSAGE_BYTES = 700;
 
     private final ClientConnection client;
-    private final Classification owner;
+    private final Payer owner;
     private final boolean isStream;
     private final long callBytes;
     private final boolean isAdmitted;
@@ -39,14 +39,14 @@ final class CallMemory {
     private boolean isReleased;
 
     /// @param isStream whether the client may send several messages
-    CallMemory(ClientConnection client, Classification owner, boolean isStream, long headerBytes) {
+    CallMemory(ClientConnection client, Payer owner, boolean isStream, long headerBytes) {
         this.callBytes = CALL_BYTES + Math.max(0, headerBytes - USUAL_HEADER_BYTES);
         this.client = client;
         this.owner = owner;
         this.isStream = isStream;
-        this.responseBudget = client.budget(Account.RESPONSES, owner);
+        this.responseBudget = owner.budget(Account.RESPONSES);
         this.responses = responseBudget.reservation();
-        var requests = client.budget(Account.REQUESTS, owner);
+        var requests = owner.budget(Account.REQUESTS);
         var first = client.reserve(requests, isStream ? 0 : callBytes);
         this.request = requireNonNullElseGet(first, requests::reservation);
         this.isAdmitted = first != null && (!isStream || stayOpen(0));
@@ -71,7 +71,7 @@ final class CallMemory {
         if (isReleased) {
             return true;
         }
-        open = open == null ? client.budget(Account.STREAMS, owner).reservation() : open;
+        open = open == null ? owner.budget(Account.STREAMS).reservation() : open;
         if (!open.resize(callBytes + bytes)) {
             return false;
         }

@@ -12,8 +12,8 @@ import io.balsa.server.net.http2.Http2Output;
 import io.balsa.server.net.http2.Http2Output.Data;
 import io.balsa.server.net.large.GrpcEncoding;
 import io.balsa.server.service.memory.Account;
-import io.balsa.server.service.memory.Classification;
 import io.balsa.server.service.memory.MemoryBudget;
+import io.balsa.server.service.memory.Payer;
 import io.balsa.server.service.memory.Reservation;
 import io.balsa.server.service.request.RequestMemory;
 import io.grpc.Attributes;
@@ -74,7 +74,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
     private final Http2Output output;
     private final Http2Stream stream;
     private final MethodDescriptor<Q, A> method;
-    private final Classification owner;
+    private final Payer owner;
     private final CallMemory memory;
     private final GrpcDeframer deframer;
     private final CallCounts.Method counts;
@@ -172,9 +172,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
     private void keep(ByteBuf data) {
         if (backlog == null) {
             var bytes = Unpooled.buffer(data.readableBytes());
-            backlog =
-                    new Backlog(
-                            bytes, connection.client().budget(Account.INPUT, owner).reservation());
+            backlog = new Backlog(bytes, owner.budget(Account.INPUT).reservation());
         }
         if (!backlog.memory.resize(backlog.bytes.writeBytes(data).capacity())) {
             fail(connection.requestsFull());
@@ -333,9 +331,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
 
     @Override
     public MemoryBudget budget(Account account) {
-        return account == Account.RESPONSES
-                ? memory.responseBudget()
-                : connection.client().budget(account, owner);
+        return account == Account.RESPONSES ? memory.responseBudget() : owner.budget(account);
     }
 
     // ---- The response ----

@@ -5,7 +5,7 @@ import io.balsa.server.net.http2.Http2Output;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.net.limit.ReadThrottle;
-import io.balsa.server.service.memory.Classification;
+import io.balsa.server.service.memory.Payer;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Grpc;
@@ -78,7 +78,7 @@ public final class GrpcConnection {
     }
 
     /// Decides whose share of the limits a call uses.
-    Classification classify(MethodDescriptor<?, ?> method, Metadata headers) {
+    Payer classify(MethodDescriptor<?, ?> method, Metadata headers) {
         var owner =
                 client.classify(
                         method.getFullMethodName(), GrpcCalls.credentials(headers, attributes));

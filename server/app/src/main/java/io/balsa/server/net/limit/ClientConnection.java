@@ -5,6 +5,7 @@ import io.balsa.server.service.memory.Classification;
 import io.balsa.server.service.memory.Classification.Reserve;
 import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.memory.MemoryBudget;
+import io.balsa.server.service.memory.Payer;
 import io.balsa.server.service.memory.Reservation;
 import io.balsa.server.service.request.CallClassifier;
 import io.balsa.server.service.request.Credentials;
@@ -77,8 +78,11 @@ public final class ClientConnection {
     private final SocketAddress remote;
     private final ReadThrottle throttle;
     private final ConnectionLimit.@Nullable Slot slot;
-    private Classification owner;
-    private int precedence;
+    private Payer owner;
+
+    /// That of the latest request that was not the owner's, such as a renewal.
+    private @Nullable Payer other;
+
     private final MemoryBudget allowance = MemoryBudget.exclusive(ClientPortLimits.ALLOWANCE_BYTES);
     private Reservation input;
 
@@ -94,15 +98,16 @@ public final class ClientConnection {
                         : "unknown address";
         this.channel = channel;
         this.port = port;
-        this.owner = new Classification(address, false, Reserve.NONE);
-        this.input = inputOf(owner);
+        var unknown = new Classification(address, false, Reserve.NONE);
+        this.owner = port.memory().ledger().newPayer(unknown);
+        this.input = inputOf(unknown);
         port.memory().ledger().addConnections(1);
         channel.closeFuture()
                 .addListener(_ -> {
                     input.end();
                     port.memory().ledger().addConnections(-1);
                 });
-        this.throttle = new ReadThrottle(port.pauses(), owner);
+        this.throttle = new ReadThrottle(port.pauses(), unknown);
         channel.pipeline().addFirst(throttle);
         var admitted = port.connections().admit(address, throttle::disconnect);
         if (admitted != null) {
@@ -151,23 +156,33 @@ public final class ClientConnection {
         return throttle;
     }
 
-    /// Classifies a request whose headers have arrived.
-    public Classification classify(String endpoint, Credentials credentials) {
+    /// Who pays for a request whose headers have arrived.
+    public Payer classify(String endpoint, Credentials credentials) {
         var call = port.classifier().classify(endpoint, credentials);
         if (call.isTrusted() && slot != null) {
             port.connections().trust(slot, call.owner());
         }
-        var rank = (call.isTrusted() ? 2 : 0) + (call.reserve() == Reserve.NONE ? 1 : 0);
-        if (rank >= precedence) {
-            precedence = rank;
-            if (!call.equals(owner)) {
-                owner = call;
-                input.end();
-                input = inputOf(call);
-                throttle.setOwner(call, call.isTrusted());
-            }
+        if (call.equals(owner.classification())) {
+            return owner;
         }
-        return call;
+        var payer =
+                other != null && call.equals(other.classification())
+                        ? other
+                        : port.memory().ledger().newPayer(call);
+        if (precedence(call) < precedence(owner.classification())) {
+            other = payer;
+            return payer;
+        }
+        other = owner;
+        owner = payer;
+        input.end();
+        input = inputOf(call);
+        throttle.setOwner(call, call.isTrusted());
+        return payer;
+    }
+
+    private static int precedence(Classification call) {
+        return (call.isTrusted() ? 2 : 0) + (call.reserve() == Reserve.NONE ? 1 : 0);
     }
 
     /// Sets the memory that HTTP/2 holds for no request. Returns false if that exceeds the budget.
@@ -177,12 +192,7 @@ public final class ClientConnection {
 
     /// It counts as a connection of its own, so that calls which wait cannot use up its share.
     private Reservation inputOf(Classification call) {
-        return port.memory().ledger().budget(Account.INPUT, call, allowance).reservation();
-    }
-
-    /// The budget of a call on this connection. Thread-safe.
-    public MemoryBudget budget(Account account, Classification call) {
-        return port.memory().ledger().budget(account, call, remote);
+        return port.memory().ledger().newPayer(call).budget(Account.INPUT).reservation();
     }
 
     /// The memory that this connection has to itself. Thread-safe.
@@ -213,10 +223,8 @@ public final class ClientConnection {
         return port.limits();
     }
 
-    /// The budget for HTTP requests that are not classified yet. They never use a reserve.
+    /// The budget for HTTP requests that are not classified yet.
     public MemoryBudget unclassifiedRequests() {
-        return budget(
-                Account.REQUESTS,
-                new Classification(owner.owner(), owner.isTrusted(), Reserve.NONE));
+        return owner.budget(Account.REQUESTS);
     }
 }

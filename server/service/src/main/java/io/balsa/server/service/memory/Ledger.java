@@ -5,15 +5,14 @@ import io.balsa.server.service.memory.Classification.Reserve;
 
 import org.slf4j.LoggerFactory;
 
-import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// The memory of all clients of one member: one total, which is charged before memory is allocated.
 /// Thread-safe.
 ///
-/// Owners share the total, and each [Account] in it, by the rule of [Pool]. The connections of an
-/// owner share its part by the same rule. Untrusted owners cost an attacker nothing to create, so
-/// together they count as one, which gets at most a quarter.
+/// Owners share the total, and each [Account] in it, by the rule of [FairShare]. The connections of
+/// an owner share its part by the same rule. Untrusted owners cost an attacker nothing to create,
+/// so together they count as one, which gets at most a quarter.
 ///
 /// Lease renewals have a total of their own, so that no other work can make a lease expire.
 public final class Ledger {
@@ -31,10 +30,6 @@ public final class Ledger {
     private final RateLimitedLog refusals =
             RateLimitedLog.everyMinute(LoggerFactory.getLogger(Ledger.class));
 
-    private record Owner(Object owner, boolean isTrusted) {}
-
-    private record Connection(Owner owner, Object connection) {}
-
     /// @param bytesMax for ordinary work; lease renewals and [Account#DECODED] get half as much
     ///   again
     public Ledger(long bytesMax) {
@@ -49,17 +44,11 @@ public final class Ledger {
         return new Ledger(total / (100 + DECODED_PERCENT + RENEWALS_PERCENT) * 100);
     }
 
-    /// The budget of a call.
-    ///
-    /// @param connection equal objects are one connection
-    public MemoryBudget budget(Account account, Classification call, Object connection) {
-        var owner = new Owner(call.owner(), call.isTrusted());
-        var own = new Connection(owner, connection);
-        var pool = account == Account.DECODED ? decoded : ordinary;
-        return new MemoryBudget(
-                call.reserve() == Reserve.RENEWAL ? renewals : pool,
-                account,
-                call.isTrusted() ? List.of(owner, own) : List.of(Pool.UNTRUSTED, owner, own));
+    /// A further connection of an owner. It needs no closing.
+    public Payer newPayer(Classification call) {
+        return call.reserve() == Reserve.RENEWAL
+                ? new Payer(call, renewals, renewals)
+                : new Payer(call, ordinary, decoded);
     }
 
     /// The total in bytes, including that of lease renewals.
@@ -104,10 +93,5 @@ public final class Ledger {
                         .formatted(bytesMax() >> 20);
         refusals.warn(what, "refused a request: %s of a client exceed %s".formatted(what, limit));
         return "%s of this client exceed %s".formatted(what, limit);
-    }
-
-    /// The number of owners and connections that hold something.
-    int holders() {
-        return ordinary.holders() + decoded.holders() + renewals.holders();
     }
 }

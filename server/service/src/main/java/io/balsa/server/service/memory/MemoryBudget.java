@@ -16,7 +16,7 @@ public final class MemoryBudget {
     final Account account;
 
     /// Who is charged. Each is a part of the one before it.
-    final List<Object> holders;
+    final List<Pool.Holder> holders;
 
     // Written while holding this object's lock, under which the pool is never released.
     private volatile long prepaid;
@@ -24,7 +24,7 @@ public final class MemoryBudget {
     private volatile boolean isPrepaying;
     private boolean isSettled;
 
-    MemoryBudget(Pool pool, Account account, List<Object> holders) {
+    MemoryBudget(Pool pool, Account account, List<Pool.Holder> holders) {
         this.pool = pool;
         this.account = account;
         this.holders = holders;

@@ -2,43 +2,39 @@ package io.balsa.server.service.memory;
 
 import static io.balsa.server.service.memory.MemoryBudget.SMALL_BYTES_MAX;
 
+import org.jspecify.annotations.Nullable;
+
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.WeakHashMap;
 
-/// An amount of memory, and the one rule by which it is shared. Thread-safe.
-///
-/// A holder may have a fraction of what its siblings leave of their parent's share, and the less
-/// they leave, the smaller the fraction: `left / (left + share / 6)`. A sole holder gets six
-/// sevenths. Greedy ones that come after it get 6.6%, 2.4% and 1.3%, and the tenth still gets
-/// 0.15%. With a constant fraction, the rest would shrink exponentially, and a handful of holders
-/// would leave nothing.
+/// An amount of memory, of which each holder gets its [FairShare] of its parent's share.
+/// Thread-safe.
 ///
 /// The last eighth of each share is for small messages, so that large ones cannot starve them. The
 /// last sixteenth is for those that arrive in one read, so that small ones that never complete
 /// cannot do so either.
 @SuppressWarnings("EnumOrdinal") // A balance is one small array.
 final class Pool {
-    /// The parent of all untrusted owners.
-    static final Object UNTRUSTED = new Object();
-
-    private static final int HEADROOM_DIVISOR = 6;
     private static final int UNTRUSTED_DIVISOR = 4;
     private static final int BYTES_PER_WAIT = 1 << 10;
 
     /// A balance has the bytes of each account, followed by their total.
     private static final int TOTAL = Account.values().length;
 
-    private static final long[] NOTHING = new long[TOTAL + 1];
-
     private final long bytesMax;
 
     // Guarded by this.
     private final long[] balance = new long[TOTAL + 1];
     private final long[] shortages = new long[TOTAL];
-    private final Map<Object, long[]> balances = new HashMap<>();
+    private final Holder untrusted = new Holder(null, UNTRUSTED_DIVISOR);
+
+    /// An owner is forgotten once no budget refers to it, and so none can release anything.
+    private final Map<Classification, WeakReference<Holder>> owners = new WeakHashMap<>();
+
     private final Map<Object, Wait> waits = new LinkedHashMap<>();
     private long bytesSinceWaitsWereServed;
 
@@ -52,11 +48,42 @@ final class Pool {
         REJECTED
     }
 
+    /// All untrusted owners together, one owner, or one connection.
+    static final class Holder {
+        /// Keeps an owner's entry in [#owners].
+        final @Nullable Classification key;
+
+        /// It gets at most this fraction of the pool.
+        final int divisor;
+
+        final long[] balance = new long[TOTAL + 1];
+
+        Holder(@Nullable Classification key, int divisor) {
+            this.key = key;
+            this.divisor = divisor;
+        }
+    }
+
     /// @param onTaken runs once the bytes have been taken for `budget`
     record Wait(MemoryBudget budget, long bytes, Runnable onTaken) {}
 
     Pool(long bytesMax) {
         this.bytesMax = bytesMax;
+    }
+
+    /// Who is charged for a further connection of an owner. Each is a part of the one before it.
+    synchronized List<Holder> newConnection(Classification call) {
+        var known = owners.get(call);
+        var owner = known == null ? null : known.get();
+        if (owner == null) {
+            owner = new Holder(call, 1);
+            owners.remove(call);
+            owners.put(call, new WeakReference<>(owner));
+        }
+        var connection = new Holder(null, 1);
+        return call.isTrusted()
+                ? List.of(owner, connection)
+                : List.of(untrusted, owner, connection);
     }
 
     synchronized Grant take(MemoryBudget budget, long bytes, boolean isSmall) {
@@ -71,7 +98,7 @@ final class Pool {
 
     /// Takes memory as soon as it is available. Returns false if it never will be.
     boolean await(Object waiter, Wait wait) {
-        if (new Pool(bytesMax).check(wait.budget, wait.bytes, false) == Grant.REJECTED) {
+        if (!fitsAlone(wait.budget, wait.bytes)) {
             return false;
         }
         synchronized (this) {
@@ -82,6 +109,13 @@ final class Pool {
         }
         wait.onTaken.run();
         return true;
+    }
+
+    private boolean fitsAlone(MemoryBudget budget, long bytes) {
+        var pool = new Pool(bytesMax);
+        var holders = budget.holders.stream().map(it -> new Holder(null, it.divisor)).toList();
+        return pool.check(new MemoryBudget(pool, budget.account, holders), bytes, false)
+                != Grant.REJECTED;
     }
 
     synchronized void cancelWait(Object waiter) {
@@ -139,14 +173,13 @@ final class Pool {
     }
 
     /// Whether every holder stays within its share of one column of the balances.
-    private Grant check(List<Object> holders, int column, long max, long bytes, boolean isSmall) {
+    private Grant check(List<Holder> holders, int column, long max, long bytes, boolean isSmall) {
         var share = max;
         var ofParent = balance[column];
         var isNearlyFull = false;
         for (var holder : holders) {
-            var held = balances.getOrDefault(holder, NOTHING)[column];
-            share = share(share, ofParent - held);
-            share = holder.equals(UNTRUSTED) ? Math.min(share, max / UNTRUSTED_DIVISOR) : share;
+            var held = holder.balance[column];
+            share = Math.min(FairShare.of(share, ofParent - held), max / holder.divisor);
             if (held + bytes > (isSmall ? share : share - share / 8)) {
                 return Grant.REJECTED;
             }
@@ -159,19 +192,10 @@ final class Pool {
         return isNearlyFull ? Grant.NEARLY_FULL : Grant.GRANTED;
     }
 
-    private static long share(long ofParent, long heldBySiblings) {
-        var left = (double) (ofParent - heldBySiblings);
-        return left <= 0 ? 0 : (long) (left * left / (left + (double) ofParent / HEADROOM_DIVISOR));
-    }
-
     private void book(MemoryBudget budget, long bytes) {
         add(balance, budget.account, bytes);
         for (var holder : budget.holders) {
-            var held = balances.computeIfAbsent(holder, _ -> new long[TOTAL + 1]);
-            add(held, budget.account, bytes);
-            if (held[TOTAL] == 0) {
-                balances.remove(holder);
-            }
+            add(holder.balance, budget.account, bytes);
         }
     }
 
@@ -190,9 +214,5 @@ final class Pool {
 
     synchronized long shortages(Account account) {
         return shortages[account.ordinal()];
-    }
-
-    synchronized int holders() {
-        return balances.size();
     }
 }

@@ -55,7 +55,7 @@ final class WatchBudget {
     /// Counts one more watch. Returns an error message if that exceeds a limit, otherwise null.
     @Nullable String add(Object owner, Object connection, WatchOptions options) {
         var key = new Connection(owner, connection);
-        var others = requireNonNullElseGet(ofConnections.get(key), () -> none(key));
+        var others = requireNonNullElseGet(ofConnections.get(key), () -> none(owner));
         if (others.count >= limits.connectionWatchesMax()) {
             return "balsa: this connection has %d watches, and may not have more"
                             .formatted(others.count)
@@ -73,9 +73,9 @@ final class WatchBudget {
         return null;
     }
 
-    private Watches none(Connection key) {
-        var call = new Classification(key.owner, true, Reserve.NONE);
-        return new Watches(ledger.budget(Account.WATCHES, call, key.connection).reservation());
+    private Watches none(Object owner) {
+        var call = new Classification(owner, true, Reserve.NONE);
+        return new Watches(ledger.newPayer(call).budget(Account.WATCHES).reservation());
     }
 
     void remove(Object owner, Object connection, WatchOptions options) {

@@ -11,8 +11,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -21,6 +25,7 @@ class LedgerTest {
     private static final long BYTES = 60 << 20;
 
     private final Ledger ledger = new Ledger(BYTES);
+    private final Map<List<Object>, Payer> payers = new HashMap<>();
     private final Queue<Runnable> tasks = new ArrayDeque<>();
 
     @Test
@@ -63,7 +68,7 @@ class LedgerTest {
 
         assertThat(reservation(account, "a").add(1 << 18)).isTrue();
         var renewal = new Classification("a", true, Reserve.RENEWAL);
-        assertThat(ledger.budget(account, renewal, "greedy").reservation().add(1 << 20)).isTrue();
+        assertThat(ledger.newPayer(renewal).budget(account).reservation().add(1 << 20)).isTrue();
     }
 
     @Test
@@ -144,7 +149,7 @@ class LedgerTest {
     }
 
     @Test
-    void neverExceedsItsSizeAndForgetsWhoHoldsNothing() {
+    void neverExceedsItsSizeAndReturnsToZero() {
         var random = new SplittableRandom(1);
         var accounts = Account.values();
         var reservations = new ArrayList<Reservation>();
@@ -170,7 +175,41 @@ class LedgerTest {
         runTasks();
 
         assertThat(used()).isZero();
-        assertThat(ledger.holders()).isZero();
+    }
+
+    @Test
+    void remembersAnOwnerThatHoldsSomething() {
+        var held = newConnection("a");
+        assertThat(held.add(BYTES / 2)).isTrue();
+
+        System.gc();
+
+        assertThat(newConnection("a").add(BYTES / 4)).isFalse();
+        assertThat(newConnection("b").add(BYTES / 4)).isTrue();
+        held.end();
+    }
+
+    @Test
+    void forgetsAnOwnerThatIsGone() {
+        var owner = visitOnce();
+
+        System.gc();
+
+        assertThat(owner.get()).isNull();
+    }
+
+    private WeakReference<Object> visitOnce() {
+        var owner = new Object();
+        var held = newConnection(owner);
+        assertThat(held.add(1)).isTrue();
+        held.end();
+        return new WeakReference<>(owner);
+    }
+
+    private Reservation newConnection(Object owner) {
+        return ledger.newPayer(new Classification(owner, true, Reserve.NONE))
+                .budget(RESPONSES)
+                .reservation();
     }
 
     private void runTasks() {
@@ -190,7 +229,8 @@ class LedgerTest {
     private MemoryBudget budget(
             Account account, Object owner, boolean isTrusted, Object connection) {
         var call = new Classification(owner, isTrusted, Reserve.NONE);
-        return ledger.budget(account, call, connection);
+        return payers.computeIfAbsent(List.of(call, connection), _ -> ledger.newPayer(call))
+                .budget(account);
     }
 
     private static void fill(MemoryBudget budget) {
