@@ -6,7 +6,6 @@ import io.balsa.raft.http.RequestDecoder;
 import io.balsa.server.net.grpc.CallCounts;
 import io.balsa.server.net.grpc.GrpcConnection;
 import io.balsa.server.net.grpc.GrpcHeaders;
-import io.balsa.server.net.grpc.GrpcRejection;
 import io.balsa.server.net.grpc.GrpcServices;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
@@ -32,9 +31,8 @@ final class ProtocolChoice extends ByteToMessageDecoder {
     private static final String DECODER = "http-decoder";
     private static final String ENCODER = "http-encoder";
 
-    /// This many connections over the limit get an error message. Further ones are closed
-    /// immediately, because each holds a file descriptor until its protocol is known.
-    private static final int REJECTED_WITH_MESSAGE_MAX = 32;
+    /// A displaced connection holds its file descriptor until its event loop has closed it.
+    private static final int CLOSING_MAX = 32;
 
     private final ClientPort.Listener listener;
     private final HttpHandler handler;
@@ -46,7 +44,6 @@ final class ProtocolChoice extends ByteToMessageDecoder {
     private @Nullable ClientConnection client;
     private @Nullable Future<?> handshakeTimer;
     private boolean isPlaintext;
-    private boolean isRejected;
 
     ProtocolChoice(
             ClientPort.Listener listener,
@@ -66,7 +63,7 @@ final class ProtocolChoice extends ByteToMessageDecoder {
         var connections = shared.sockets();
         var count = connections.incrementAndGet();
         context.channel().closeFuture().addListener(_ -> connections.decrementAndGet());
-        if (count > limits.connectionsMax() + REJECTED_WITH_MESSAGE_MAX) {
+        if (count > limits.connectionsMax() + CLOSING_MAX) {
             var _ = context.close();
             return;
         }
@@ -103,7 +100,7 @@ final class ProtocolChoice extends ByteToMessageDecoder {
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-        if (isRejected || client == null) {
+        if (client == null) {
             in.skipBytes(in.readableBytes());
             return;
         }
@@ -111,11 +108,11 @@ final class ProtocolChoice extends ByteToMessageDecoder {
             reject(context, in, "this port requires TLS: use https://");
             return;
         }
-        var isAdmitted = client.isAdmitted();
+
         switch (DetectedProtocol.of(in)) {
             case UNDECIDED -> {}
             case HTTP2 -> serveHttp2(context, in, client);
-            case HTTP1 -> serveHttp1(context, isAdmitted ? null : tooManyConnections());
+            case HTTP1 -> serveHttp1(context, null);
             case TLS -> reject(context, in, "this port serves plaintext, not TLS");
             case GARBAGE -> reject(context, in, "neither HTTP/1.1 nor HTTP/2");
         }
@@ -125,13 +122,6 @@ final class ProtocolChoice extends ByteToMessageDecoder {
         if (!handler.acceptsHttp2()) {
             in.skipBytes(in.readableBytes());
             var _ = context.close();
-            return;
-        }
-        if (!client.isAdmitted()) {
-            in.skipBytes(in.readableBytes());
-            isRejected = true;
-            handler.rejected(tooManyConnections());
-            GrpcRejection.send(context, client, tooManyMessage());
             return;
         }
         Http2Handler.addAfter(
@@ -168,14 +158,5 @@ final class ProtocolChoice extends ByteToMessageDecoder {
     private void reject(ChannelHandlerContext context, ByteBuf in, String why) {
         in.skipBytes(in.readableBytes());
         serveHttp1(context, HttpResponse.error(400, why));
-    }
-
-    private HttpResponse tooManyConnections() {
-        return HttpResponse.error(503, tooManyMessage());
-    }
-
-    private String tooManyMessage() {
-        return "too many connections, limits.connections_max is %d: use another member"
-                .formatted(limits.connectionsMax());
     }
 }

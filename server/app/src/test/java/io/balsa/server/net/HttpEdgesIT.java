@@ -3,7 +3,6 @@ package io.balsa.server.net;
 import static io.balsa.server.net.PortFixture.echo;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
@@ -12,7 +11,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.net.limit.ClientPortLimits.Timeouts;
-import io.grpc.StatusRuntimeException;
 
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -201,19 +199,15 @@ class HttpEdgesIT {
     }
 
     @Test
-    void rejectsConnectionsOverTheLimitAndSaysSo() throws Exception {
+    void aConnectionOverTheLimitDisplacesAnother() throws Exception {
         var port = fixture.port(echo(), ClientPortLimits.defaults().withConnectionsMax(1));
         try (var only = fixture.socket(port)) {
             only.getOutputStream().write("GET /1 HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(ISO_8859_1));
             assertThat(read(only.getInputStream(), 12)).isEqualTo("HTTP/1.1 200");
 
             assertThat(fixture.exchange(port, "GET / HTTP/1.1\r\n" + CLOSE))
-                    .startsWith("HTTP/1.1 503 ")
-                    .contains("too many connections, limits.connections_max is 1");
-            assertThatThrownBy(() -> EchoService.say(fixture.grpc(port), "hello"))
-                    .isInstanceOf(StatusRuntimeException.class)
-                    .hasMessageContaining("RESOURCE_EXHAUSTED")
-                    .hasMessageContaining("too many connections, limits.connections_max is 1");
+                    .startsWith("HTTP/1.1 200 ");
+            assertThat(only.getInputStream().readAllBytes()).asString(ISO_8859_1).endsWith("/1");
         }
     }
 

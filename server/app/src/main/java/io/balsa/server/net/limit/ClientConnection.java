@@ -37,7 +37,7 @@ public final class ClientConnection {
 
     /// What all connections of a port share.
     ///
-    /// @param sockets counts the open connections, including those that are being rejected
+    /// @param sockets counts the open connections, including those that are being displaced
     public record Shared(
             ClientPortLimits limits,
             CallClassifier classifier,
@@ -77,7 +77,7 @@ public final class ClientConnection {
     private final Shared port;
     private final SocketAddress remote;
     private final ReadThrottle throttle;
-    private final ConnectionLimit.@Nullable Slot slot;
+    private final ConnectionLimit.Slot slot;
     private Payer owner;
 
     /// That of the latest request that was not the owner's, such as a renewal.
@@ -109,16 +109,8 @@ public final class ClientConnection {
                 });
         this.throttle = new ReadThrottle(port.pauses(), unknown);
         channel.pipeline().addFirst(throttle);
-        var admitted = port.connections().admit(address, throttle::disconnect);
-        if (admitted != null) {
-            channel.closeFuture().addListener(_ -> port.connections().release(admitted));
-        }
-        this.slot = admitted;
-    }
-
-    /// Whether the connection is within the connection limit.
-    public boolean isAdmitted() {
-        return slot != null;
+        this.slot = port.connections().admit(address, throttle::disconnect);
+        channel.closeFuture().addListener(_ -> port.connections().release(slot));
     }
 
     /// The client's address, which no other open connection has.
@@ -159,7 +151,7 @@ public final class ClientConnection {
     /// Who pays for a request whose headers have arrived.
     public Payer classify(String endpoint, Credentials credentials) {
         var call = port.classifier().classify(endpoint, credentials);
-        if (call.isTrusted() && slot != null) {
+        if (call.isTrusted()) {
             port.connections().trust(slot, call.owner());
         }
         if (call.equals(owner.classification())) {

@@ -1,11 +1,15 @@
 package io.balsa.server.net.limit;
 
+import io.balsa.raft.transport.RateLimitedLog;
+
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.SequencedSet;
@@ -13,23 +17,26 @@ import java.util.TreeSet;
 
 /// Limits the number of connections, so that no client can lock others out. Thread-safe.
 ///
-/// A connection that has sent a trusted request is *protected*: it is never displaced. At most
-/// seven eighths of the limit are protected. Beyond that, an owner can only take over the
-/// protection of the newest connection of the owner with the most connections.
-///
-/// At the limit, a new connection displaces the oldest unprotected one of the address or owner with
-/// the most unprotected connections. Because an eighth is always unprotected, a new client has time
-/// for its first request even during a connection flood from the same address.
+/// As in a [io.balsa.server.service.admission.FairQueue], the newcomer is admitted, and whoever has
+/// the most yields: an owner its newest connection, an address without a trusted request its
+/// oldest. Such addresses yield first, as long as they have an eighth of the limit together. So
+/// they take no more than that from the owners, and a new client has time for its first request
+/// even during a flood from its own address.
 public final class ConnectionLimit {
+    private static final int UNTRUSTED_DIVISOR = 8;
+
+    private final RateLimitedLog log =
+            RateLimitedLog.everyMinute(LoggerFactory.getLogger(ConnectionLimit.class));
+
     // Guarded by this.
     private int connectionsMax;
-    private final Groups protectedSlots = new Groups();
-    private final Groups unprotectedSlots = new Groups();
+    private final Groups owners = new Groups();
+    private final Groups addresses = new Groups();
 
     /// The slot of one connection.
     public static final class Slot {
         private final Runnable close;
-        private volatile boolean isProtected;
+        private volatile boolean isTrusted;
 
         /// Null once the connection has ended or was displaced.
         private @Nullable Group group;
@@ -39,9 +46,6 @@ public final class ConnectionLimit {
         }
     }
 
-    /// Distinguishes an owner from an address that equals it.
-    private record Trusted(Object owner) {}
-
     public ConnectionLimit(int connectionsMax) {
         this.connectionsMax = connectionsMax;
     }
@@ -49,77 +53,66 @@ public final class ConnectionLimit {
     /// Admits a new connection.
     ///
     /// @param close is called, on any thread, if the connection is displaced later
-    /// @return null if all connections are protected, which needs a limit below eight
-    public @Nullable Slot admit(Object address, Runnable close) {
+    public Slot admit(Object address, Runnable close) {
         var slot = new Slot(close);
-        Slot displaced = null;
+        List<Slot> displaced;
         synchronized (this) {
-            if (protectedSlots.size + unprotectedSlots.size >= connectionsMax) {
-                if (unprotectedSlots.size == 0) {
-                    return null;
-                }
-                displaced = unprotectedSlots.largest().slots.getFirst();
-                unprotectedSlots.remove(displaced);
-            }
-            unprotectedSlots.add(address, slot);
+            displaced = displaceBeyond(connectionsMax - 1);
+            addresses.add(address, slot);
         }
-        if (displaced != null) {
-            displaced.close.run();
-        }
+        close(displaced);
         return slot;
     }
 
-    /// Changes the limit, and displaces the connections beyond it, so that new clients still get
-    /// in.
+    /// Changes the limit, and displaces the connections beyond it.
     public void resize(int max) {
-        var displaced = new ArrayList<Slot>();
+        List<Slot> displaced;
         synchronized (this) {
             connectionsMax = max;
-            while (protectedSlots.size > max - max / 8) {
-                demoteFrom(protectedSlots.largest());
-            }
-            while (protectedSlots.size + unprotectedSlots.size > max) {
-                displaced.add(unprotectedSlots.largest().slots.getFirst());
-                unprotectedSlots.remove(displaced.getLast());
-            }
+            displaced = displaceBeyond(max);
         }
-        displaced.forEach(slot -> slot.close.run());
+        close(displaced);
     }
 
-    /// The connection has sent a trusted request.
+    private List<Slot> displaceBeyond(int max) {
+        var displaced = new ArrayList<Slot>(0);
+        while (owners.size + addresses.size > max) {
+            displaced.add(
+                    addresses.size >= Math.max(1, connectionsMax / UNTRUSTED_DIVISOR)
+                            ? addresses.largest().slots.getFirst()
+                            : owners.largest().slots.getLast());
+            release(displaced.getLast());
+        }
+        return displaced;
+    }
+
+    private void close(List<Slot> displaced) {
+        for (var slot : displaced) {
+            log.warn(
+                    "displaced",
+                    "limits.connections_max is reached, so a connection of the client with the"
+                            + " most was closed: raise it, or the heap if it is not set");
+            slot.close.run();
+        }
+    }
+
+    /// The connection has sent a trusted request. Only the first one counts.
     public void trust(Slot slot, Object owner) {
-        if (!slot.isProtected) {
-            protect(slot, new Trusted(owner));
+        if (slot.isTrusted) {
+            return;
+        }
+        synchronized (this) {
+            if (slot.group != null) {
+                release(slot);
+                owners.add(owner, slot);
+            }
+            slot.isTrusted = true;
         }
     }
 
     /// The connection has ended.
     public synchronized void release(Slot slot) {
-        (slot.isProtected ? protectedSlots : unprotectedSlots).remove(slot);
-    }
-
-    private synchronized void protect(Slot slot, Trusted owner) {
-        if (slot.group == null || slot.isProtected) {
-            return;
-        }
-        unprotectedSlots.remove(slot);
-        if (protectedSlots.size >= connectionsMax - connectionsMax / 8) {
-            var largest = protectedSlots.largest();
-            if (largest.slots.size() <= protectedSlots.sizeOf(owner) + 1) {
-                unprotectedSlots.add(owner, slot);
-                return;
-            }
-            demoteFrom(largest);
-        }
-        protectedSlots.add(owner, slot);
-        slot.isProtected = true;
-    }
-
-    private void demoteFrom(Group group) {
-        var demoted = group.slots.getLast();
-        protectedSlots.remove(demoted);
-        demoted.isProtected = false;
-        unprotectedSlots.add(group.key, demoted);
+        (slot.isTrusted ? owners : addresses).remove(slot);
     }
 
     /// The connections of one address or owner, oldest first.
@@ -148,11 +141,6 @@ public final class ConnectionLimit {
 
         Group largest() {
             return bySize.first();
-        }
-
-        int sizeOf(Object key) {
-            var group = byKey.get(key);
-            return group == null ? 0 : group.slots.size();
         }
 
         void add(Object key, Slot slot) {
