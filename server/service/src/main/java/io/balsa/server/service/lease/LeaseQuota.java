@@ -2,6 +2,7 @@ package io.balsa.server.service.lease;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.server.service.memory.FairShare;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
 
@@ -14,40 +15,32 @@ import java.util.function.LongSupplier;
 
 /// Keeps one user from exhausting the cluster's lease limit. Thread-safe.
 ///
-/// The store does not record who granted a lease. So each member counts the leases granted through
-/// it since startup, and allows each user an eighth of the limit, which is less than the whole even
-/// with seven members.
+/// A user gets a [FairShare] of it. The store does not record who granted a lease, so each member
+/// counts the leases granted through it since startup, and takes all others for somebody else's.
 final class LeaseQuota {
-    private static final int SHARES = 8;
     private static final int SWEEP_SIZE_MIN = 64;
     private static final long SWEEP_NANOS = SECONDS.toNanos(1);
 
-    private volatile int userLeasesMax;
     private final LongPredicate exists;
     private final LongSupplier nanoClock;
     private final Map<String, Granted> byUser = new ConcurrentHashMap<>();
 
-    /// @param leasesMax the cluster's limit
     /// @param exists whether the lease with an id still exists
-    LeaseQuota(int leasesMax, LongPredicate exists, LongSupplier nanoClock) {
+    LeaseQuota(LongPredicate exists, LongSupplier nanoClock) {
         this.exists = exists;
         this.nanoClock = nanoClock;
-        resize(leasesMax);
     }
 
-    void resize(int leasesMax) {
-        userLeasesMax = Math.max(1, leasesMax / SHARES);
-    }
-
+    /// @param leases how many the cluster has
+    /// @param leasesMax the cluster's limit
     /// @throws RequestFailure if the user may not have another lease
-    void check(String user) throws RequestFailure {
+    void check(String user, int leases, int leasesMax) throws RequestFailure {
         var granted = byUser.get(user);
-        if (granted != null && !granted.hasCapacity()) {
+        if (granted != null && !granted.hasCapacity(leases, leasesMax)) {
             throw RequestFailure.rejected(
                     FailureCategory.OVERLOADED,
-                    ("too many leases: a user may be granted %d per member, an eighth"
-                                    + " of limits.leases_max")
-                            .formatted(userLeasesMax));
+                    "too many leases: this user has its share of limits.leases_max, which is "
+                            + leasesMax);
         }
     }
 
@@ -70,11 +63,17 @@ final class LeaseQuota {
             }
         }
 
-        synchronized boolean hasCapacity() {
-            if (ids.size() >= userLeasesMax && nanoClock.getAsLong() - sweptAt >= SWEEP_NANOS) {
+        synchronized boolean hasCapacity(int leases, int leasesMax) {
+            if (nanoClock.getAsLong() - sweptAt >= SWEEP_NANOS
+                    && !isBelowShare(leases, leasesMax)) {
                 sweep();
             }
-            return ids.size() < userLeasesMax;
+            return isBelowShare(leases, leasesMax);
+        }
+
+        private boolean isBelowShare(int leases, int leasesMax) {
+            return ids.isEmpty()
+                    || ids.size() < FairShare.of(leasesMax, Math.max(0, leases - ids.size()));
         }
 
         private void sweep() {

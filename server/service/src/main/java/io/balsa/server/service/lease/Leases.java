@@ -103,8 +103,7 @@ public final class Leases {
         this.clock = clock;
         this.runtime = runtime;
         this.renewals = new LeaseRenewalBatcher(store, runtime.scheduler());
-        this.quota =
-                new LeaseQuota(limits.leasesMax(), clock::contains, runtime.scheduler()::nanoTime);
+        this.quota = new LeaseQuota(clock::contains, runtime.scheduler()::nanoTime);
     }
 
     /// The shortest time without contact that is an outage, and not the time between two heartbeats
@@ -123,7 +122,6 @@ public final class Leases {
     /// Changes the limit for later grants.
     public void reload(int leasesMax) {
         limits = new Limits(ttlMillisMin(), leasesMax);
-        quota.resize(leasesMax);
     }
 
     /// The minimum TTL, in milliseconds.
@@ -151,7 +149,7 @@ public final class Leases {
                     if (users.isEnabled()
                             && call.principal() instanceof Principal.User(var name, _)
                             && !users.isRoot(name)) {
-                        quota.check(name);
+                        quota.check(name, clock.size(), limits.leasesMax());
                         return grant.action()
                                 .execute(call)
                                 .whenComplete((_, _) -> quota.onGranted(name, id));
