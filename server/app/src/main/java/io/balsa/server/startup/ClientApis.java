@@ -95,7 +95,7 @@ public final class ClientApis implements AutoCloseable {
         grpc.add(
                 new KvService(member.requests(), times, errors, responseTimeoutNanos())
                         .bind(pipeline));
-        grpc.add(new LeaseService(member.leases(), errors).bind(pipeline));
+        grpc.add(new LeaseService(member.leases(), errors, responseTimeoutNanos()).bind(pipeline));
         grpc.replaceAll(this::traced);
         grpc.add(admin.bind(pipeline));
         var debug = new DebugRequests(diagnostics, member.login(), member.environment().runtime());
@@ -124,7 +124,7 @@ public final class ClientApis implements AutoCloseable {
                         new EtcdKv(requests, headers, timeout).bind(pipeline),
                         new EtcdWatch(member.watches(), store, headers, fragment, timeout)
                                 .bind(pipeline),
-                        new EtcdLease(member.leases(), headers).bind(pipeline),
+                        new EtcdLease(member.leases(), headers, timeout).bind(pipeline),
                         new EtcdLock(member.locks(), headers).bind(pipeline),
                         new EtcdElection(new ClientElections(member.locks()), headers)
                                 .bind(pipeline),

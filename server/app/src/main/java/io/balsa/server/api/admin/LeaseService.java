@@ -1,7 +1,11 @@
 package io.balsa.server.api.admin;
 
+import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult.LeaseResult;
 import io.balsa.server.api.binding.GrpcService;
+import io.balsa.server.api.binding.LeaseResponses;
+import io.balsa.server.api.binding.Response;
+import io.balsa.server.net.large.LazyMessage;
 import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.pipeline.Pipeline;
@@ -21,12 +25,17 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /// The gRPC service for leases with millisecond TTLs.
-public record LeaseService(Leases leases, V1Errors errors) {
+///
+/// @param timeoutNanos how long a client may take nothing of a large response
+public record LeaseService(Leases leases, V1Errors errors, long timeoutNanos) {
 
     public BindableService bind(Pipeline pipeline) {
         return new GrpcService(pipeline, LeaseServiceGrpc.getServiceDescriptor(), errors::of)
                 .unary(LeaseServiceGrpc.getGrantMethod(), this::grant)
-                .unary(LeaseServiceGrpc.getStatusMethod(), this::status);
+                .unaryOfAnySize(
+                        LeaseServiceGrpc.getStatusMethod(),
+                        (request, _) -> status(request),
+                        timeoutNanos);
     }
 
     private Request<GrantLeaseResponse> grant(GrantLeaseRequest request) throws StatusException {
@@ -43,11 +52,18 @@ public record LeaseService(Leases leases, V1Errors errors) {
                                 .build());
     }
 
-    private Request<LeaseStatusResponse> status(LeaseStatusRequest request) {
-        return leases.status(request.getId(), request.getKeys())
-                .map(
-                        found -> status(request.getId(), found.value()),
-                        found -> found.value() == null || found.value().isSmall());
+    private Request<Response<LeaseStatusResponse>> status(LeaseStatusRequest request) {
+        var responses =
+                new LeaseResponses<>(
+                        found -> status(request.getId(), found.value()), LeaseService::large);
+        return responses.status(leases, request.getId(), request.getKeys());
+    }
+
+    private static LazyMessage large(LeaseStatusResponse head, List<KeyValue> keys) {
+        return LazyMessage.of(
+                LeaseStatusResponse.getDefaultInstance(),
+                LeaseStatusResponse.LEASE_FIELD_NUMBER,
+                LeaseResponses.withKeys(head.getLease(), Lease.KEYS_FIELD_NUMBER, keys));
     }
 
     private static LeaseStatusResponse status(long id, Leases.@Nullable Status status) {

@@ -5,6 +5,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.model.KvResult.LeaseResult;
 import io.balsa.server.api.binding.GrpcService;
+import io.balsa.server.api.binding.LeaseResponses;
+import io.balsa.server.api.binding.Response;
 import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.pipeline.Pipeline;
@@ -28,7 +30,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /// etcd's lease service. Its TTLs are in seconds.
-public record EtcdLease(Leases leases, ResponseHeaders headers) {
+///
+/// @param timeoutNanos how long a client may take nothing of a large response
+public record EtcdLease(Leases leases, ResponseHeaders headers, long timeoutNanos) {
     /// Clients renew all their leases with one stream.
     private static final int RENEWALS_MAX = 4_096;
 
@@ -37,7 +41,10 @@ public record EtcdLease(Leases leases, ResponseHeaders headers) {
                 .unary(LeaseGrpc.getLeaseGrantMethod(), this::grant)
                 .unary(LeaseGrpc.getLeaseRevokeMethod(), this::revoke)
                 .eachRequest(LeaseGrpc.getLeaseKeepAliveMethod(), RENEWALS_MAX, this::keepAlive)
-                .unary(LeaseGrpc.getLeaseTimeToLiveMethod(), this::timeToLive)
+                .unaryOfAnySize(
+                        LeaseGrpc.getLeaseTimeToLiveMethod(),
+                        (request, _) -> timeToLive(request),
+                        timeoutNanos)
                 .unary(LeaseGrpc.getLeaseLeasesMethod(), _ -> leases.list().mapLarge(this::list));
     }
 
@@ -75,11 +82,14 @@ public record EtcdLease(Leases leases, ResponseHeaders headers) {
         return ttlMillis > 0 ? Math.max(1, seconds(ttlMillis)) : 0;
     }
 
-    private Request<LeaseTimeToLiveResponse> timeToLive(LeaseTimeToLiveRequest request) {
-        return leases.status(request.getID(), request.getKeys())
-                .map(
+    private Request<Response<LeaseTimeToLiveResponse>> timeToLive(LeaseTimeToLiveRequest request) {
+        var responses =
+                new LeaseResponses<>(
                         found -> timeToLive(request.getID(), found),
-                        found -> found.value() == null || found.value().isSmall());
+                        (head, keys) ->
+                                LeaseResponses.withKeys(
+                                        head, LeaseTimeToLiveResponse.KEYS_FIELD_NUMBER, keys));
+        return responses.status(leases, request.getID(), request.getKeys());
     }
 
     private LeaseTimeToLiveResponse timeToLive(

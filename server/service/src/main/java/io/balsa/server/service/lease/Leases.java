@@ -12,7 +12,10 @@ import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.lease.LeaseClock;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KeyValueList;
 import io.balsa.kv.store.model.KvResult.LeaseResult;
+import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.admission.WorkClass;
@@ -30,11 +33,9 @@ import io.balsa.server.service.store.StoreResult;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -87,6 +88,10 @@ public final class Leases {
     public record Status(long ttlMillis, long remainingMillis, List<Bytes> keys) {
         private static final int SMALL_KEYS_MAX = 16;
         private static final int SMALL_KEY_BYTES_MAX = 4 << 10;
+
+        public Status withKeys(List<Bytes> others) {
+            return new Status(ttlMillis, remainingMillis, others);
+        }
 
         /// Whether it can be encoded within microseconds.
         public boolean isSmall() {
@@ -223,16 +228,19 @@ public final class Leases {
     /// @param value null if it does not exist
     public record Found<T extends @Nullable Object>(long term, long revision, T value) {}
 
-    /// A lease, or null if there is none.
+    /// A lease, or null if there is none. Unless it [Status#isSmall], it may have more [#keys].
     public Request<Found<@Nullable Status>> status(long id, boolean withKeys) {
-        if (!withKeys) {
-            return Request.of(
-                    call -> find(call, PermissionCheck.USER, replica -> status(replica, id, 0)));
-        }
-        return Request.<Found<@Nullable Status>>of(call ->
-                        find(call, toListKeys(id), replica -> status(replica, id, KEYS_PER_READ))
-                                .thenCompose(found -> withAllKeys(call, id, found)))
-                .withCost(WorkClass.RANGE, 1);
+        var requirement = withKeys ? toListKeys(id) : PermissionCheck.USER;
+        var keysMax = withKeys ? Status.SMALL_KEYS_MAX + 1 : 0;
+        return Request.of(call -> find(call, requirement, replica -> status(replica, id, keysMax)));
+    }
+
+    /// All keys of a lease, as a [RangeResult] without values and revisions.
+    public Request<StoreResult> keys(long id) {
+        return Request.of(call -> store.computePinned(call, () -> readKeys(call, id)))
+                .withCost(WorkClass.RANGE, 1)
+                .loggedAs(
+                        AuditEvent.read("list the keys of a lease", List.of(Long.toHexString(id))));
     }
 
     private static PermissionCheck toListKeys(long lease) {
@@ -249,24 +257,12 @@ public final class Leases {
                         keysMax > 0 ? replica.leaseKeys(id, Bytes.EMPTY, keysMax) : List.of());
     }
 
-    private CompletableFuture<Found<@Nullable Status>> withAllKeys(
-            CallerContext caller, long id, Found<@Nullable Status> found) {
-        var first = found.value();
-        if (first == null || first.keys().size() < KEYS_PER_READ) {
-            return completedFuture(found);
-        }
-        Callable<Found<@Nullable Status>> whole =
-                () ->
-                        new Found<@Nullable Status>(
-                                found.term(), found.revision(), readKeys(caller, id, first));
-        return caller.compute(whole);
-    }
-
     /// Reads a few keys at a time, so that the apply thread is never busy for long.
-    private Status readKeys(CallerContext caller, long id, Status first) {
-        var keys = new ArrayList<>(first.keys());
-        for (var next = first.keys(); next.size() == KEYS_PER_READ; keys.addAll(next)) {
-            var last = keys.getLast();
+    private RangeResult readKeys(CallerContext caller, long id) {
+        var keys = new KeyValueList();
+        List<Bytes> next;
+        do {
+            var last = keys.isEmpty() ? Bytes.EMPTY : keys.getLast().key();
             next =
                     caller.await(
                             store.query(
@@ -274,8 +270,9 @@ public final class Leases {
                                     toListKeys(id),
                                     replica -> replica.leaseKeys(id, last, KEYS_PER_READ),
                                     Consistency.LOCAL));
-        }
-        return new Status(first.ttlMillis(), first.remainingMillis(), keys);
+            next.forEach(key -> keys.add(new KeyValue(key, Bytes.EMPTY, 1, 1, 1)));
+        } while (next.size() == KEYS_PER_READ);
+        return new RangeResult(0, keys, false, keys.size());
     }
 
     /// The ids of all leases, in order of expiry.

@@ -48,6 +48,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
@@ -249,8 +250,16 @@ public final class ReplicatedStore {
             Operation query,
             Function<KvStore, LazyResult> reader,
             CompletableFuture<StoreResult> response) {
+        Callable<KvResult> read =
+                () -> {
+                    var result =
+                            StoreResult.compute(
+                                    caller.await(queryAsCluster(reader, Consistency.LOCAL)));
+                    store.counters().addRead(query, result);
+                    return result;
+                };
         var _ =
-                caller.compute(() -> readPinned(caller, query, reader))
+                computePinned(caller, read)
                         .whenComplete((result, failure) -> {
                             if (failure != null) {
                                 response.completeExceptionally(failure);
@@ -260,19 +269,21 @@ public final class ReplicatedStore {
                         });
     }
 
-    private StoreResult readPinned(
-            CallerContext caller, Operation query, Function<KvStore, LazyResult> reader)
-            throws RequestFailure {
+    /// Runs a read on one of the caller's workers.
+    public CompletableFuture<StoreResult> computePinned(
+            CallerContext caller, Callable<KvResult> read) {
+        return caller.compute(() -> readPinned(read));
+    }
+
+    private StoreResult readPinned(Callable<KvResult> read) throws Exception {
         var pin = store.pin();
         try {
-            var result =
-                    StoreResult.compute(caller.await(queryAsCluster(reader, Consistency.LOCAL)));
-            store.counters().addRead(query, result);
+            var result = read.call();
             if (result instanceof Rejected(_, var problem)) {
                 throw RequestFailure.of(problem);
             }
             return new StoreResult(now(), result).keepingIfLarge(pin);
-        } catch (RequestFailure | RuntimeException | Error failure) {
+        } catch (Exception | Error failure) {
             pin.close();
             throw failure;
         }

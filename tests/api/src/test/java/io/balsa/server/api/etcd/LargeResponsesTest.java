@@ -19,6 +19,10 @@ import io.balsa.wire.etcd.DeleteRangeRequest;
 import io.balsa.wire.etcd.Event;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KeyValue;
+import io.balsa.wire.etcd.LeaseGrantRequest;
+import io.balsa.wire.etcd.LeaseGrpc;
+import io.balsa.wire.etcd.LeaseTimeToLiveRequest;
+import io.balsa.wire.etcd.LeaseTimeToLiveResponse;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.RangeResponse;
@@ -31,6 +35,8 @@ import io.balsa.wire.v1.Delete;
 import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.History;
 import io.balsa.wire.v1.KVServiceGrpc;
+import io.balsa.wire.v1.LeaseServiceGrpc;
+import io.balsa.wire.v1.LeaseStatusRequest;
 import io.grpc.CallOptions;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
@@ -39,6 +45,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -137,6 +145,34 @@ class LargeResponsesTest {
         JsonFormat.parser().merge(json.toString(), parsed);
         assertThat(parsed.build().equals(kv.txn(read))).isTrue();
         assertThat(chunks).isGreaterThan(10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 16, 17, 2_500})
+    void everyApiListsAllKeysOfALease(int count) throws Exception {
+        var leases = LeaseGrpc.newBlockingStub(members.channel(server));
+        leases.leaseGrant(LeaseGrantRequest.newBuilder().setID(7).setTTL(600).build());
+        var keys =
+                IntStream.range(0, count)
+                        .mapToObj(i -> copyFromUtf8("%0400d".formatted(i)))
+                        .toList();
+        keys.forEach(key -> kv.put(PutRequest.newBuilder().setKey(key).setLease(7).build()));
+
+        var status =
+                leases.leaseTimeToLive(
+                        LeaseTimeToLiveRequest.newBuilder().setID(7).setKeys(true).build());
+        var own =
+                LeaseServiceGrpc.newBlockingStub(members.channel(server))
+                        .status(LeaseStatusRequest.newBuilder().setId(7).setKeys(true).build());
+        var json = LeaseTimeToLiveResponse.newBuilder();
+        var reply = http.post(server, "/v3/lease/timetolive", "{\"ID\":7,\"keys\":true}");
+        JsonFormat.parser().merge(reply.substring("200 ".length()), json);
+
+        assertThat(status.getGrantedTTL()).isEqualTo(600);
+        assertThat(own.getLease().getTtlMillis()).isEqualTo(600_000);
+        assertSame(status.getKeysList(), keys);
+        assertSame(own.getLease().getKeysList(), keys);
+        assertSame(json.getKeysList(), keys);
     }
 
     @Test

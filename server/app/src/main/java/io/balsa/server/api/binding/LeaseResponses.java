@@ -1,0 +1,85 @@
+package io.balsa.server.api.binding;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.protobuf.BytesValue;
+import com.google.protobuf.Message;
+import com.google.protobuf.UnsafeByteOperations;
+
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvResult.RangeResult;
+import io.balsa.server.net.large.LazyMessage;
+import io.balsa.server.service.lease.Leases;
+import io.balsa.server.service.lease.Leases.Found;
+import io.balsa.server.service.lease.Leases.Status;
+import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.store.StoreResult;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/// The responses of one API with the status of a lease, which may have any number of keys.
+///
+/// @param <A> the response type
+/// @param large adds keys to a response that has none, with [#withKeys]
+public record LeaseResponses<A>(
+        Function<Found<@Nullable Status>, A> whole,
+        BiFunction<A, List<KeyValue>, LazyMessage> large) {
+
+    public Request<Response<A>> status(Leases leases, long id, boolean withKeys) {
+        var first = leases.status(id, withKeys);
+        return first.withAction(call ->
+                first.action()
+                        .execute(call)
+                        .thenCompose(found -> {
+                            var lease = found.value();
+                            if (lease == null || lease.isSmall()) {
+                                return completedFuture(new Response.Whole<>(whole.apply(found)));
+                            }
+                            var head =
+                                    new Found<>(
+                                            found.term(),
+                                            found.revision(),
+                                            lease.withKeys(List.of()));
+                            return call.run(
+                                    Response.to(
+                                            leases.keys(id),
+                                            all ->
+                                                    response(
+                                                            head,
+                                                            keys(all).stream()
+                                                                    .map(KeyValue::key)
+                                                                    .toList()),
+                                            all ->
+                                                    large.apply(
+                                                            response(head, List.of()), keys(all))));
+                        }));
+    }
+
+    private A response(Found<Status> head, List<Bytes> keys) {
+        return whole.apply(
+                new Found<@Nullable Status>(
+                        head.term(), head.revision(), head.value().withKeys(keys)));
+    }
+
+    private static List<KeyValue> keys(StoreResult all) {
+        return ((RangeResult) all.result()).keyValues();
+    }
+
+    /// `head`, with keys in the repeated field with this number.
+    public static LazyMessage withKeys(Message head, int field, List<KeyValue> keys) {
+        return LazyMessage.of(head, field, keys, each -> leaf(each.key().array()));
+    }
+
+    /// In JSON, the wrapper of bytes is the bytes alone.
+    private static LazyMessage leaf(byte[] key) {
+        return new LazyMessage.Leaf(
+                key.length,
+                () -> BytesValue.of(UnsafeByteOperations.unsafeWrap(key)),
+                target -> target.put(key));
+    }
+}
