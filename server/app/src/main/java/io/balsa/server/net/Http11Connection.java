@@ -137,28 +137,23 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
-        rejectIfMayNotWait(context);
+        reservePartialHead(context);
         context.fireChannelReadComplete();
     }
 
-    /// What is incomplete now may never arrive.
-    private void rejectIfMayNotWait(ChannelHandlerContext context) {
-        if (state != State.READING) {
+    /// Reserves memory for what has arrived of the next request's head.
+    private void reservePartialHead(ChannelHandlerContext context) {
+        if (state != State.READING || request != null || !decoder.isWithinRequest()) {
             return;
         }
-        if (request == null ? partialHeadMayNotWait() : request.mayNotWait()) {
-            reject(context, HttpResponse.error(503, memory.requestsFull()));
-        }
-    }
-
-    /// Reserves memory for what has arrived of the next request's head.
-    private boolean partialHeadMayNotWait() {
-        if (!decoder.isWithinRequest()) {
-            return false;
-        }
         partialHeadMemory.release();
-        partialHeadMemory = client.unclassifiedRequests().reservation();
-        return !partialHeadMemory.addLasting(PartialHttpRequest.bytes(decoder.partialHead()));
+        var bytes = PartialHttpRequest.bytes(decoder.partialHead());
+        var reserved = client.reserve(client.unclassifiedRequests(), bytes);
+        if (reserved == null) {
+            reject(context, HttpResponse.error(503, memory.requestsFull()));
+        } else {
+            partialHeadMemory = reserved;
+        }
     }
 
     @Override
@@ -197,7 +192,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             pipelinedMemory = client.unclassifiedRequests().reservation();
         }
         var bytes = PartialHttpRequest.bytesOfPart(message);
-        isPipelineOverflowed = isPipelineOverflowed || !pipelinedMemory.addLasting(bytes);
+        isPipelineOverflowed = isPipelineOverflowed || !pipelinedMemory.add(bytes);
         if (isPipelineOverflowed) {
             ReferenceCountUtil.release(message);
         } else {
@@ -401,7 +396,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             if (isPipelineOverflowed) {
                 reject(context, HttpResponse.error(503, memory.requestsFull()));
             }
-            rejectIfMayNotWait(context);
+            reservePartialHead(context);
         }
         pauseWhileWaiting();
     }

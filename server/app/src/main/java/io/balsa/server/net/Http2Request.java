@@ -51,6 +51,7 @@ final class Http2Request implements Http2Exchange {
     private @Nullable PartialHttpRequest arriving;
 
     private @Nullable ChunkedResponse streamed;
+    private int windowBytes;
     private boolean isHead;
     private boolean hasEnded;
 
@@ -64,6 +65,7 @@ final class Http2Request implements Http2Exchange {
         this.handler = handler;
         this.client = client;
         this.limits = client.limits();
+        this.windowBytes = client.streamWindowBytes();
     }
 
     Http2Request begin(Http2Headers headers) throws Http2Exception {
@@ -71,6 +73,7 @@ final class Http2Request implements Http2Exchange {
         try {
             var request = new PartialHttpRequest(head(headers), client);
             arriving = request;
+            request.onLasting(() -> output.onLasting(stream));
             client.throttle().penalize(request.isTrusted() ? 0 : 1);
             if (request.waitsToContinue()) {
                 var goOn = new DefaultHttp2Headers().status(CONTINUE.codeAsText());
@@ -95,18 +98,15 @@ final class Http2Request implements Http2Exchange {
         try {
             if (arriving != null) {
                 arriving.add(new DefaultHttpContent(data), () -> output.resumeInput(stream));
+                if (arriving.reservedBodyBytes() > windowBytes) {
+                    output.widenInput(stream, arriving.reservedBodyBytes() - windowBytes);
+                    windowBytes = arriving.reservedBodyBytes();
+                }
             }
         } catch (HttpRejection wrong) {
             reject(wrong.response());
         }
         return arriving == null || !arriving.isWaiting();
-    }
-
-    @Override
-    public void onReadComplete() {
-        if (arriving != null && arriving.mayNotWait()) {
-            reject(HttpResponse.error(503, client.memory().requestsFull()));
-        }
     }
 
     @Override

@@ -70,6 +70,9 @@ final class PartialHttpRequest implements RequestMemory {
     /// Replaces `memoryReservation` for a long-lived request.
     private final Reservation openCallReservation;
 
+    /// For the whole of a large body, which can wait for it.
+    private final Reservation bodyReservation;
+
     /// For what arrives of the body while it waits for its memory.
     private final Reservation inputReservation;
 
@@ -81,6 +84,7 @@ final class PartialHttpRequest implements RequestMemory {
     private ByteBuf body = Unpooled.EMPTY_BUFFER;
     private boolean isBodyReserved;
     private boolean isWaiting;
+    private Runnable onLasting = () -> {};
 
     /// Parses the head.
     ///
@@ -110,6 +114,7 @@ final class PartialHttpRequest implements RequestMemory {
         checkBodyBytes(announced);
         this.bodyBytesMax = (int) announced;
         this.responses = owner.budget(Account.RESPONSES);
+        this.bodyReservation = owner.budget(Account.REQUESTS).reservation();
         this.inputReservation = owner.budget(Account.INPUT).reservation();
         this.openCallReservation = owner.budget(Account.STREAMS).reservation();
         var reserved = client.reserve(owner.budget(Account.REQUESTS), bytes(head));
@@ -151,14 +156,10 @@ final class PartialHttpRequest implements RequestMemory {
         return responses;
     }
 
-    /// Whether memory is so low that the request must arrive within the current read.
-    boolean mayNotWait() {
-        return memoryReservation.mustArriveInOneRead();
-    }
-
     /// Releases the request's memory, after its response or when it is abandoned.
     void release() {
         memoryReservation.end();
+        bodyReservation.end();
         inputReservation.release();
         openCallReservation.release();
         responses.settle();
@@ -181,8 +182,20 @@ final class PartialHttpRequest implements RequestMemory {
             return false;
         }
         memoryReservation.end();
+        bodyReservation.end();
         inputReservation.release();
+        onLasting.run();
         return true;
+    }
+
+    /// Runs `listener`, on any thread, if the request comes to stay open. Call it before [#serve].
+    void onLasting(Runnable listener) {
+        onLasting = listener;
+    }
+
+    /// The size of the body once all of it has memory, and until then 0.
+    int reservedBodyBytes() {
+        return isBodyReserved && !isWaiting ? bodyBytesMax : 0;
     }
 
     boolean isHead() {
@@ -304,7 +317,7 @@ final class PartialHttpRequest implements RequestMemory {
     private void reserveBody(Runnable onMemory) throws HttpRejection {
         var more = bodyBytesMax - body.capacity();
         isBodyReserved = true;
-        if (memoryReservation.addLasting(more)) {
+        if (bodyReservation.add(more)) {
             return;
         }
         Runnable resume =
@@ -313,9 +326,9 @@ final class PartialHttpRequest implements RequestMemory {
                     inputReservation.release();
                     onMemory.run();
                 };
-        isWaiting = memoryReservation.addLater(more, client.eventLoop(), resume);
+        isWaiting = bodyReservation.addLater(more, client.eventLoop(), resume);
         if (!isWaiting) {
-            throw new HttpRejection(503, memory.requestsFull());
+            throw new HttpRejection(413, memory.neverFits());
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedStage;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.server.net.grpc.CallCounts;
@@ -17,6 +18,7 @@ import io.balsa.server.service.memory.Account;
 import io.balsa.server.service.memory.Classification;
 import io.balsa.server.service.memory.Classification.Reserve;
 import io.balsa.server.service.memory.Ledger;
+import io.balsa.server.service.memory.Reservation;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerServiceDefinition;
@@ -298,6 +300,87 @@ class Http2Test {
     }
 
     @Test
+    void callsThatStayOpenDoNotCountAgainstTheLimitOfStreams() throws Exception {
+        ledger = new Ledger(8 * MIB);
+        connect(PortFixture.echo(), MIB);
+
+        for (var stream = 1; stream < 60; stream += 2) {
+            call(stream, EchoService.FOREVER);
+        }
+        assertThat(responses()).containsExactly("limit 126");
+
+        for (var stream = 1; stream < 60; stream += 2) {
+            writer.writeRstStream(context, stream, Http2Error.CANCEL.code(), context.newPromise());
+        }
+        assertThat(responses()).containsExactly("limit 100");
+    }
+
+    @Test
+    void aCallWithoutMemoryIsToComeAgainOnceTheLimitOfStreamsReopens() throws Exception {
+        ledger = new Ledger(0);
+        connect(PortFixture.echo(), MIB);
+        writer.writeSettingsAck(context, context.newPromise());
+
+        call(1, EchoService.ONCE);
+        call(3, EchoService.ONCE);
+        assertThat(responses()).containsExactly("limit 0", "3 reset REFUSED_STREAM");
+        channel.advanceTimeBy(1, SECONDS);
+        assertThat(responses()).as("the client may not know yet").isEmpty();
+
+        writer.writeSettingsAck(context, context.newPromise());
+        data(1, message(""), false);
+        writer.writeRstStream(context, 1, Http2Error.CANCEL.code(), context.newPromise());
+        for (var limit : List.of(1, 2, 4)) {
+            deliver();
+            channel.advanceTimeBy(500, MILLISECONDS);
+            assertThat(responses()).containsExactly("limit " + limit);
+            writer.writeSettingsAck(context, context.newPromise());
+        }
+    }
+
+    @Test
+    void aClientThatAcknowledgesNoSettingsGetsOnlyAFew() throws Exception {
+        ledger = new Ledger(8 * MIB);
+        connect(PortFixture.echo(), MIB);
+        var frames = new ArrayList<String>();
+
+        for (var first = 1; first < 6_000; first += 60) {
+            for (var stream = first; stream < first + 60; stream += 2) {
+                call(stream, EchoService.FOREVER);
+            }
+            frames.addAll(responses());
+            for (var stream = first; stream < first + 60; stream += 2) {
+                writer.writeRstStream(
+                        context, stream, Http2Error.CANCEL.code(), context.newPromise());
+            }
+        }
+
+        assertThat(frames).hasSize(31);
+    }
+
+    @Test
+    void aCallInTheAllowanceOfItsConnectionCanWaitForALargeMessage() throws Exception {
+        ledger = new Ledger(2 * MIB);
+        var owner = new Classification("", true, Reserve.NONE);
+        var taken = new ArrayList<Reservation>();
+        for (var connection = 0; connection < 100; connection++) {
+            var budget = ledger.newPayer(owner).budget(Account.REQUESTS);
+            do {
+                taken.add(budget.reservation());
+            } while (taken.getLast().add(100));
+        }
+        connect(PortFixture.echo(), MIB);
+
+        call(1, EchoService.ONCE);
+        data(1, Arrays.copyOf(message("x".repeat(100_000)), 10_000), false);
+        assertThat(responses()).isEmpty();
+
+        taken.forEach(Reservation::end);
+        assertThat(responses()).isEmpty();
+        assertThat(ledger.used(Account.REQUESTS)).isEqualTo(100_000);
+    }
+
+    @Test
     void streamsABodyUntilTheClientResetsTheStream() throws Exception {
         var output = new AtomicReference<StreamedBody.Output>();
         var lost = new AtomicReference<CompletableFuture<Void>>();
@@ -417,6 +500,7 @@ class Http2Test {
 
     @Test
     void disconnectsAClientThatReadsNoRejections() throws Exception {
+        ledger = new Ledger(4 * MIB);
         connect(PortFixture.echo(), MIB);
         var unread = new ArrayList<ChannelPromise>();
         channel.pipeline()
@@ -440,7 +524,7 @@ class Http2Test {
         }
 
         assertThat(channel.isOpen()).isFalse();
-        assertThat(unread).hasSizeGreaterThan(100);
+        assertThat(unread).hasSizeGreaterThan(10);
     }
 
     @Test
@@ -568,6 +652,13 @@ class Http2Test {
         @Override
         public void onRstStreamRead(ChannelHandlerContext context, int id, long error) {
             add(id, "reset " + Http2Error.valueOf(error), false);
+        }
+
+        @Override
+        public void onSettingsRead(ChannelHandlerContext context, Http2Settings settings) {
+            if (settings.size() == 1) {
+                frames.add("limit " + settings.maxConcurrentStreams());
+            }
         }
 
         @Override

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -47,6 +48,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -146,7 +148,7 @@ class MemoryLimitsIT {
 
         var reply = fixture.exchange(port, start + "d0000\r\n" + "x".repeat(0xd0000));
 
-        assertThat(reply).startsWith("HTTP/1.1 503 ").contains("the requests in progress");
+        assertThat(reply).startsWith("HTTP/1.1 413 ").contains("a single request");
     }
 
     @Test
@@ -269,12 +271,41 @@ class MemoryLimitsIT {
         assertThat(EchoService.say(fixture.grpc(port), "small")).isEqualTo("small");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 10})
+    void servesMoreCallsAtOnceThanFitTheMemory(int connections) throws Exception {
+        var turn = new CompletableFuture<Boolean>();
+        var port = port(new EchoService(turn), 2 * MIB);
+        var calls = new ArrayList<Future<String>>();
+        for (var i = 0; i < connections; i++) {
+            var channel = fixture.grpc(port);
+            for (var call = 0; call < 1_000 / connections; call++) {
+                calls.add(
+                        ClientCalls.futureUnaryCall(
+                                channel.newCall(EchoService.ONCE, CallOptions.DEFAULT), "a"));
+            }
+        }
+        await(
+                "the member holds all that it will",
+                () ->
+                        connections == 1
+                                ? fixture.calls.method(EchoService.ONCE).orElseThrow().started()
+                                        == 100
+                                : fixture.ledger.shortages(Account.REQUESTS) > 0);
+
+        turn.complete(true);
+
+        for (var call : calls) {
+            assertThat(call.get(60, TimeUnit.SECONDS)).isEqualTo("a");
+        }
+    }
+
     @Test
     void rejectsARequestThatCanNeverFitAtOnce() throws Exception {
         var channel = fixture.grpc(port(echo(), 2 * MIB));
 
         assertThatThrownBy(() -> EchoService.say(channel, "x".repeat(MIB)))
-                .hasMessageStartingWith("RESOURCE_EXHAUSTED");
+                .hasMessageStartingWith("INVALID_ARGUMENT: request is too large");
     }
 
     @Test

@@ -14,10 +14,12 @@ import org.jspecify.annotations.Nullable;
 /// Accounts for the memory of one gRPC call: its request until the service responds, and its
 /// response until it is written. Thread-safe.
 final class CallMemory {
-    /// The approximate memory of a call with the usual headers, and the size of those.
+    /// The approximate memory of a call with the usual headers or the usual response, and the sizes
+    /// of those. So a call that has been admitted is never denied such a response.
     private static final int CALL_BYTES = 4 << 10;
 
     private static final int USUAL_HEADER_BYTES = 1 << 10;
+    private static final int USUAL_RESPONSE_BYTES = 2_500;
 
     /// The approximate memory of each message to the client, in addition to its bytes.
     private static final int MESSAGE_BYTES = 700;
@@ -28,6 +30,7 @@ final class CallMemory {
     private final long callBytes;
     private final boolean isAdmitted;
     private final Reservation request;
+    private final Reservation largeRequest;
     private final MemoryBudget responseBudget;
     private final Reservation responses;
 
@@ -37,6 +40,9 @@ final class CallMemory {
     private @Nullable Reservation open;
 
     private boolean isReleased;
+
+    /// Whether the response has taken over `request`.
+    private boolean isResponding;
 
     /// @param isStream whether the client may send several messages
     CallMemory(ClientConnection client, Payer owner, boolean isStream, long headerBytes) {
@@ -49,6 +55,7 @@ final class CallMemory {
         var requests = owner.budget(Account.REQUESTS);
         var first = client.reserve(requests, isStream ? 0 : callBytes);
         this.request = requireNonNullElseGet(first, requests::reservation);
+        this.largeRequest = requests.reservation();
         this.isAdmitted = first != null && (!isStream || stayOpen(0));
     }
 
@@ -57,9 +64,24 @@ final class CallMemory {
         return isAdmitted;
     }
 
-    /// For the client's messages.
+    /// For the client's messages as they arrive. It may be in the connection's allowance.
     Reservation request() {
         return request;
+    }
+
+    /// For the whole of a large message, which can wait for it.
+    Reservation largeRequest() {
+        return largeRequest;
+    }
+
+    long requestBytes() {
+        return request.bytes() + largeRequest.bytes();
+    }
+
+    /// The service no longer holds the latest message.
+    void releaseMessage() {
+        request.release();
+        largeRequest.release();
     }
 
     MemoryBudget responseBudget() {
@@ -76,7 +98,7 @@ final class CallMemory {
             return false;
         }
         if (!isStream) {
-            request.release();
+            releaseMessage();
         }
         return true;
     }
@@ -86,6 +108,10 @@ final class CallMemory {
     /// @return releases the memory; null if the budgets are exhausted
     synchronized @Nullable Runnable reserveResponse(long bytes) {
         // A call stays in memory until its client has read the response.
+        if (open == null && !isReleased && bytes <= USUAL_RESPONSE_BYTES) {
+            isResponding = true;
+            return request::end;
+        }
         var total = bytes + (open == null ? callBytes : MESSAGE_BYTES);
         if (responses.add(total)) {
             return () -> responses.shrink(total);
@@ -102,7 +128,10 @@ final class CallMemory {
     /// The service no longer holds any request.
     synchronized void releaseRequest() {
         isReleased = true;
-        request.end();
+        if (!isResponding) {
+            request.end();
+        }
+        largeRequest.end();
         responseBudget.settle();
         if (open != null) {
             open.end();

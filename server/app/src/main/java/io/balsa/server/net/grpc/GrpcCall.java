@@ -126,7 +126,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
                         connection,
                         name,
                         GrpcHeaders.encoding(headers),
-                        memory.request(),
+                        memory,
                         owner.isTrusted() ? this::onMessageReserved : null);
         this.counts = connection.counts().onStart(method, metadata);
         this.timeoutNanos = GrpcHeaders.timeoutNanos(headers);
@@ -136,8 +136,11 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
 
     void start(ServerCallHandler<Q, A> handler, Metadata headers) {
         if (!memory.isAdmitted()) {
-            fail(isClientStream() ? connection.openCallsFull() : connection.requestsFull());
+            refuse(isClientStream() ? connection.openCallsFull() : connection.requestsFull());
             return;
+        }
+        if (isClientStream()) {
+            output.onLasting(stream);
         }
         isDelivering = true;
         callService(() -> listener = handler.startCall(this, headers));
@@ -175,7 +178,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
             backlog = new Backlog(bytes, owner.budget(Account.INPUT).reservation());
         }
         if (!backlog.memory.resize(backlog.bytes.writeBytes(data).capacity())) {
-            fail(connection.requestsFull());
+            refuse(connection.requestsFull());
         }
     }
 
@@ -238,7 +241,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
                 }
             }
         } catch (StatusException rejected) {
-            fail(rejected.getStatus());
+            refuse(rejected.getStatus());
         } finally {
             isDelivering = false;
         }
@@ -277,7 +280,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
         counts.onRequest();
         tell(service -> service.onMessage(method.parseRequest(new MessageBytes(bytes))));
         if (isClientStream()) {
-            memory.request().release();
+            memory.releaseMessage();
             connection.throttle().penalize(owner.isTrusted() ? 0 : 1);
         }
     }
@@ -287,7 +290,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
         if (deframer.isWithinMessage()) {
             fail(Status.INTERNAL.withDescription("the request ends within a message"));
         } else if (method.getType() == MethodType.SERVER_STREAMING
-                && !memory.stayOpen(memory.request().bytes())) {
+                && !stayOpen(memory.requestBytes())) {
             fail(connection.openCallsFull());
         } else {
             isHalfClosed = true;
@@ -297,13 +300,6 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
 
     private boolean isArriving() {
         return !hasEnded() && (isClientStream() ? deframer.isWithinMessage() : !isRequestEnded);
-    }
-
-    @Override
-    public void onReadComplete() {
-        if (isArriving() && memory.request().mustArriveInOneRead()) {
-            fail(connection.requestsFull());
-        }
     }
 
     @Override
@@ -326,7 +322,11 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
 
     @Override
     public boolean stayOpen(long bytes) {
-        return memory.stayOpen(bytes);
+        var hasMemory = memory.stayOpen(bytes);
+        if (hasMemory && !isClientStream()) {
+            output.onLasting(stream);
+        }
+        return hasMemory;
     }
 
     @Override
@@ -458,6 +458,23 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
         if (end(reason, new Metadata())) {
             isCancelled = true;
             output.execute(this::stopService);
+        }
+    }
+
+    /// Ends a call whose request is still arriving. If all that it lacks is memory, gRPC clients
+    /// send it again by themselves.
+    private void refuse(Status reason) {
+        if (reason.getCode() == Status.Code.RESOURCE_EXHAUSTED
+                && owner.isTrusted()
+                && !isClientStream()
+                && !hasEnded()
+                && output.postpone(stream)) {
+            synchronized (this) {
+                status = Status.UNAVAILABLE;
+            }
+            isCancelled = true;
+        } else {
+            fail(reason);
         }
     }
 

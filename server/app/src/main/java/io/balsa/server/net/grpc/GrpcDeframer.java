@@ -1,7 +1,6 @@
 package io.balsa.server.net.grpc;
 
 import io.balsa.server.net.large.GrpcEncoding;
-import io.balsa.server.service.memory.Reservation;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.netty.buffer.ByteBuf;
@@ -46,7 +45,7 @@ final class GrpcDeframer {
     private final GrpcConnection connection;
     private final String method;
     private final String encoding;
-    private final Reservation memory;
+    private final CallMemory memory;
     private final @Nullable IntConsumer onReserved;
     private final int messageBytesMax;
 
@@ -65,7 +64,7 @@ final class GrpcDeframer {
             GrpcConnection connection,
             String method,
             String encoding,
-            Reservation memory,
+            CallMemory memory,
             @Nullable IntConsumer onReserved) {
         this.connection = connection;
         this.method = method;
@@ -127,12 +126,12 @@ final class GrpcDeframer {
                     next.accept(length);
                 };
         var more = length - message.length;
-        if (memory.addLasting(more)) {
+        if (memory.largeRequest().add(more)) {
             allocation.run();
-        } else if (memory.addLater(more, connection.output()::execute, allocation)) {
+        } else if (memory.largeRequest().addLater(more, connection.output()::execute, allocation)) {
             isWaiting = true;
         } else {
-            throw connection.requestsFull().asException();
+            throw tooLarge(connection.client().memory().neverFits());
         }
     }
 
@@ -141,7 +140,7 @@ final class GrpcDeframer {
             return bytes;
         }
         var capacity = (int) Math.min((long) GROWTH * needed, bytesMax);
-        if (!memory.add(capacity - bytes.length)) {
+        if (!memory.request().add(capacity - bytes.length)) {
             throw connection.requestsFull().asException();
         }
         return Arrays.copyOf(bytes, capacity);
@@ -191,15 +190,16 @@ final class GrpcDeframer {
         }
     }
 
-    /// etcd clients match on etcd's message.
     private StatusException tooLarge() {
+        return tooLarge(
+                "the limit is %d bytes; send less, or raise limits.request_bytes_max"
+                        .formatted(messageBytesMax));
+    }
+
+    /// etcd clients match on etcd's message.
+    private StatusException tooLarge(String why) {
         var isEtcd = ETCD.contains(method.substring(0, Math.max(0, method.indexOf('.'))));
-        var reason =
-                isEtcd
-                        ? "etcdserver: request is too large"
-                        : ("request is too large: the limit is %d bytes; send less, or raise"
-                                        + " limits.request_bytes_max")
-                                .formatted(messageBytesMax);
+        var reason = isEtcd ? "etcdserver: request is too large" : "request is too large: " + why;
         return Status.INVALID_ARGUMENT.withDescription(reason).asException();
     }
 

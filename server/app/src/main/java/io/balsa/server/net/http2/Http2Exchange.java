@@ -24,9 +24,6 @@ public interface Http2Exchange {
 
     void onEndOfRequest();
 
-    /// All available data was read. What is incomplete now may never arrive.
-    void onReadComplete();
-
     /// Ends the exchange if it has timed out.
     ///
     /// @return whether it may still time out

@@ -1,5 +1,6 @@
 package io.balsa.server.net.http2;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
@@ -39,8 +40,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -85,11 +84,10 @@ public final class Http2Handler extends Http2ConnectionHandler {
 
     private final ClientConnection client;
     private final ClientPortLimits limits;
+    private final StreamLimit streams;
     private final Http2Connection.PropertyKey exchangeKey = connection().newKey();
 
-    /// The exchanges whose requests have begun to arrive in the current read.
-    private final List<Http2Exchange> incomplete = new ArrayList<>();
-
+    private @Nullable ChannelHandlerContext own;
     private Runnable onFull = () -> {};
     private LongSupplier unsentHeaderBytes = () -> 0;
 
@@ -112,6 +110,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
         super(decoder, encoder, settings);
         this.client = client;
         this.limits = client.limits();
+        this.streams = new StreamLimit(connection(), client, this::announce);
     }
 
     /// Adds a handler after `previous`, and sends the server's preface.
@@ -136,7 +135,8 @@ public final class Http2Handler extends Http2ConnectionHandler {
 
     private void begin(
             ChannelHandlerContext context, Function<Http2Output, Http2Exchange.Factory> exchanges) {
-        var output = new Http2Output(this, context);
+        own = context;
+        var output = new Http2Output(this, context, streams);
         unsentHeaderBytes = output::unsentHeaderBytes;
         decoder().frameListener(new Frames(exchanges.apply(output), output));
         connection()
@@ -148,6 +148,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
                                 if (exchange != null) {
                                     exchange.onClosed();
                                 }
+                                streams.onClosed(stream);
                             }
                         });
         silenceTimer = client.throttle().disconnectAfter(limits.timeouts().handshakeTimeoutNanos());
@@ -159,6 +160,18 @@ public final class Http2Handler extends Http2ConnectionHandler {
         }
     }
 
+    private void announce(int streamsMax) {
+        var context = requireNonNull(own);
+        var limit = Math.min(streamsMax, limits.callsPerConnectionMax());
+        var settings = new Http2Settings().maxConcurrentStreams(limit);
+        // Netty would wait for the acknowledgement, which a client may send after its next calls.
+        connection()
+                .remote()
+                .maxActiveStreams(Math.max(limit, connection().remote().maxActiveStreams()));
+        encoder().writeSettings(context, settings, context.newPromise());
+        context.executor().execute(context::flush); // A flush may be what has closed a stream.
+    }
+
     private @Nullable Http2Exchange exchange(Http2Stream stream) {
         return stream.getProperty(exchangeKey);
     }
@@ -168,9 +181,6 @@ public final class Http2Handler extends Http2ConnectionHandler {
         if (silenceTimer != null && hasSettings) {
             silenceTimer.cancel(false);
             silenceTimer = null;
-        }
-        while (!incomplete.isEmpty()) {
-            incomplete.removeLast().onReadComplete();
         }
         super.channelReadComplete(context);
         reserve();
@@ -377,8 +387,6 @@ public final class Http2Handler extends Http2ConnectionHandler {
             scheduleCheck(context);
             if (exchange != null && isLast) {
                 exchange.onEndOfRequest();
-            } else if (exchange != null) {
-                incomplete.add(exchange);
             }
         }
 
@@ -409,6 +417,11 @@ public final class Http2Handler extends Http2ConnectionHandler {
         }
 
         @Override
+        public void onSettingsAckRead(ChannelHandlerContext context) {
+            streams.onAcknowledged();
+        }
+
+        @Override
         public void onPingAckRead(ChannelHandlerContext context, long data) throws Http2Exception {
             if (data == DRAIN_PING && connection().goAwaySent()) {
                 goAway(context, connection().remote().lastStreamCreated());
@@ -434,16 +447,12 @@ public final class Http2Handler extends Http2ConnectionHandler {
         @Override
         protected Http2Handler build() {
             var streamsMax = client.limits().callsPerConnectionMax();
-            connection(newConnection(streamsMax));
-            var settings =
+            connection(newConnection());
+            initialSettings(
                     new Http2Settings()
                             .initialWindowSize(client.streamWindowBytes())
-                            .maxHeaderListSize(client.limits().httpHeadBytesMax());
-            // Like etcd, it announces no limit by default: memory runs out before this one.
-            initialSettings(
-                    streamsMax < ClientPortLimits.CALLS_MAX
-                            ? settings.maxConcurrentStreams(streamsMax)
-                            : settings);
+                            .maxConcurrentStreams(Math.min(client.callsMax(), streamsMax))
+                            .maxHeaderListSize(client.limits().httpHeadBytesMax()));
             validateRequiredPseudoHeaders(true);
             encoderIgnoreMaxHeaderListSize(true);
             decoderEnforceMaxRstFramesPerWindow(0, 0); // It would count every reset.
@@ -455,7 +464,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
         }
 
         /// All streams have the same priority, and one that is not read holds up no other.
-        private static Http2Connection newConnection(int streamsMax) {
+        private static Http2Connection newConnection() {
             var connection = new DefaultHttp2Connection(true);
             var turns = new UniformStreamByteDistributor(connection);
             turns.minAllocationChunk(Http2CodecUtil.DEFAULT_MAX_FRAME_SIZE);
@@ -465,8 +474,6 @@ public final class Http2Handler extends Http2ConnectionHandler {
             connection
                     .local()
                     .flowController(new DefaultHttp2LocalFlowController(connection, 0.5f, true));
-            // Netty would wait until the client has acknowledged the settings.
-            connection.remote().maxActiveStreams(streamsMax);
             return connection;
         }
 

@@ -82,6 +82,7 @@ public final class Http2Output {
     private final Http2Connection connection;
     private final Http2RemoteFlowController windows;
     private final Http2HeadersEncoder hpack;
+    private final StreamLimit streams;
 
     /// Marks a stream whose last frame has been written. Later ones are dropped.
     private final Http2Connection.PropertyKey endedKey;
@@ -97,7 +98,9 @@ public final class Http2Output {
 
     private long unsentHeaderBytes;
 
-    Http2Output(Http2ConnectionHandler handler, ChannelHandlerContext context) {
+    Http2Output(
+            Http2ConnectionHandler handler, ChannelHandlerContext context, StreamLimit streams) {
+        this.streams = streams;
         this.handler = handler;
         this.context = context;
         this.connection = handler.connection();
@@ -146,6 +149,23 @@ public final class Http2Output {
         } catch (Http2Exception failure) {
             handler.onError(context, true, failure);
         }
+    }
+
+    /// A stream may stay open for days, so no other may have to wait for it.
+    public void onLasting(Http2Stream stream) {
+        execute(() -> streams.onLasting(stream));
+    }
+
+    /// Has the client send fewer requests at once, and this one again, of which nothing has been
+    /// executed (RFC 9113 §8.7). Event loop only.
+    ///
+    /// @return false if that has not helped before. The stream is then left as it is
+    public boolean postpone(Http2Stream stream) {
+        var canWait = streams.close();
+        if (canWait) {
+            execute(() -> reset(stream, Http2Error.REFUSED_STREAM));
+        }
+        return canWait;
     }
 
     /// Abandons a stream, with whatever has not been written. Event loop only.

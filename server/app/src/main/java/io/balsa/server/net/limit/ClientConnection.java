@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.net.ssl.SSLSession;
@@ -32,6 +32,9 @@ import javax.net.ssl.SSLSession;
 ///
 /// Confined to the connection's event loop.
 public final class ClientConnection {
+    /// RFC 9113 §6.5.2 recommends no less.
+    private static final int CALLS_MIN = 100;
+
     /// The event that closes a connection once its requests in progress have ended.
     public record Drain() {}
 
@@ -136,7 +139,11 @@ public final class ClientConnection {
         }
     }
 
-    public Executor eventLoop() {
+    public boolean isOpen() {
+        return channel.isOpen();
+    }
+
+    public ScheduledExecutorService eventLoop() {
         return channel.eventLoop();
     }
 
@@ -182,9 +189,9 @@ public final class ClientConnection {
         return input.resize(bytes) || bytes <= ClientPortLimits.ALLOWANCE_BYTES;
     }
 
-    /// It counts as a connection of its own, so that calls which wait cannot use up its share.
+    /// It counts as a connection of its own, so that its calls cannot use up its share.
     private Reservation inputOf(Classification call) {
-        return port.memory().ledger().newPayer(call).budget(Account.INPUT).reservation();
+        return port.memory().ledger().newPayer(call).budget(Account.BUFFERS).reservation();
     }
 
     /// The memory that this connection has to itself. Thread-safe.
@@ -206,9 +213,23 @@ public final class ClientConnection {
     }
 
     /// What a client may send on a new HTTP/2 stream before the member has found memory for more.
-    /// Dozens of streams can wait with that much, even in the smallest heap.
     public int streamWindowBytes() {
-        return Math.clamp(port.memory().ledger().bytesMax() / 256, 48 << 10, 128 << 10);
+        return Math.clamp(waitingBytesMax() / 1_024, 16 << 10, 128 << 10);
+    }
+
+    /// How many calls an HTTP/2 client may have in progress, so that all of them can wait.
+    public int callsMax() {
+        return Math.clamp(waitingBytesMax() / streamWindowBytes(), CALLS_MIN, Short.MAX_VALUE);
+    }
+
+    /// Whether its calls use so little of its share that dozens of connections could do the same.
+    public boolean usesLittle() {
+        return owner.couldHoldTimes(32);
+    }
+
+    /// Less than the share of a sole connection in [Account#INPUT].
+    private long waitingBytesMax() {
+        return port.memory().ledger().bytesMax() / 10;
     }
 
     public ClientPortLimits limits() {

@@ -29,9 +29,6 @@ public record ClientPortLimits(
     /// fits a health probe and its response.
     public static final int ALLOWANCE_BYTES = 6 << 10;
 
-    /// The default of [#callsPerConnectionMax].
-    public static final int CALLS_MAX = 1_000_000;
-
     private static final int CONNECTIONS_MAX = 10_000;
 
     /// How long the port waits for clients, in nanoseconds.
@@ -73,7 +70,7 @@ public record ClientPortLimits(
         var affordable = HeapPart.CONNECTIONS.bytes(heapBytes) / Ledger.CONNECTION_BYTES;
         return new ClientPortLimits(
                 (int) Math.min(CONNECTIONS_MAX, affordable),
-                CALLS_MAX,
+                1_000_000,
                 16 << 10,
                 2 << 20,
                 2 << 20,

@@ -25,6 +25,12 @@ public record PortMemory(Ledger ledger, CompletableFuture<Throwable> exhaustion)
         return ledger.exceededBy("the requests in progress") + ": retry later, or send less";
     }
 
+    /// The message for a request that would not fit even if it were the only one.
+    public String neverFits() {
+        return ledger.exceededBy("the bytes of a single request")
+                + ": send less, or raise the heap";
+    }
+
     /// The message for a connection that is closed, in the log.
     public String inputsFull() {
         return "closed a connection: " + ledger.exceededBy("the incomplete and unread requests");

@@ -10,8 +10,12 @@ public enum Account {
     /// because requests wait for it while they hold their bytes.
     DECODED(1),
 
-    /// Bytes that have arrived and that no service has read yet.
+    /// What has arrived of requests that wait for their memory, or for their service.
     INPUT(3),
+
+    /// What connections hold for no request: incomplete frames, and headers that clients have not
+    /// read.
+    BUFFERS(4),
 
     /// Calls that stay open, such as streams and lock waits.
     STREAMS(2),

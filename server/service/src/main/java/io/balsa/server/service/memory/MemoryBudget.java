@@ -2,8 +2,6 @@ package io.balsa.server.service.memory;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.balsa.server.service.memory.Pool.Grant;
-
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -53,7 +51,7 @@ public final class MemoryBudget {
         if (more <= 0) {
             return completedFuture(true);
         }
-        if (pool.take(this, more, bytes <= SMALL_BYTES_MAX) != Grant.REJECTED) {
+        if (pool.take(this, more, bytes <= SMALL_BYTES_MAX)) {
             deposit(more);
             return completedFuture(true);
         }
@@ -105,15 +103,15 @@ public final class MemoryBudget {
         pool.release(this, bytes);
     }
 
-    Grant take(long bytes, boolean isSmall) {
+    boolean take(long bytes, boolean isSmall) {
         if (prepaid == 0) {
             return pool.take(this, bytes, isSmall);
         }
         synchronized (this) {
             var covered = Math.min(unused, bytes);
-            var grant = pool.take(this, bytes - covered, isSmall);
-            unused -= grant == Grant.REJECTED ? 0 : covered;
-            return grant;
+            var isTaken = pool.take(this, bytes - covered, isSmall);
+            unused -= isTaken ? covered : 0;
+            return isTaken;
         }
     }
 

@@ -29,6 +29,11 @@ public final class Payer {
         return classification.isTrusted();
     }
 
+    /// Whether it would get `factor` times the memory that its requests hold, in addition.
+    public boolean couldHoldTimes(int factor) {
+        return pool.couldHoldTimes(budget(Account.REQUESTS), factor);
+    }
+
     /// A new budget for one call.
     public MemoryBudget budget(Account account) {
         return account == Account.DECODED

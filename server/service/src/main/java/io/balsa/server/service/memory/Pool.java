@@ -14,9 +14,7 @@ import java.util.WeakHashMap;
 /// An amount of memory, of which each holder gets its [FairShare] of its parent's share.
 /// Thread-safe.
 ///
-/// The last eighth of each share is for small messages, so that large ones cannot starve them. The
-/// last sixteenth is for those that arrive in one read, so that small ones that never complete
-/// cannot do so either.
+/// The last eighth of each share is for small messages, so that large ones cannot starve them.
 @SuppressWarnings("EnumOrdinal") // A balance is one small array.
 final class Pool {
     private static final int UNTRUSTED_DIVISOR = 4;
@@ -37,16 +35,6 @@ final class Pool {
 
     private final Map<Object, Wait> waits = new LinkedHashMap<>();
     private long bytesSinceWaitsWereServed;
-
-    /// The result of [#take], from best to worst.
-    enum Grant {
-        GRANTED,
-
-        /// Granted from the part that is for messages that arrive in one read.
-        NEARLY_FULL,
-
-        REJECTED
-    }
 
     /// All untrusted owners together, one owner, or one connection.
     static final class Holder {
@@ -86,14 +74,15 @@ final class Pool {
                 : List.of(untrusted, owner, connection);
     }
 
-    synchronized Grant take(MemoryBudget budget, long bytes, boolean isSmall) {
-        var grant = bytes == 0 ? Grant.GRANTED : check(budget, bytes, isSmall);
-        if (grant == Grant.REJECTED) {
-            shortages[budget.account.ordinal()]++;
-        } else {
+    /// Returns false, and changes nothing, if the bytes exceed a share.
+    synchronized boolean take(MemoryBudget budget, long bytes, boolean isSmall) {
+        var fits = bytes == 0 || fits(budget, bytes, isSmall);
+        if (fits) {
             book(budget, bytes);
+        } else {
+            shortages[budget.account.ordinal()]++;
         }
-        return grant;
+        return fits;
     }
 
     /// Takes memory as soon as it is available. Returns false if it never will be.
@@ -114,8 +103,12 @@ final class Pool {
     private boolean fitsAlone(MemoryBudget budget, long bytes) {
         var pool = new Pool(bytesMax);
         var holders = budget.holders.stream().map(it -> new Holder(null, it.divisor)).toList();
-        return pool.check(new MemoryBudget(pool, budget.account, holders), bytes, false)
-                != Grant.REJECTED;
+        return pool.fits(new MemoryBudget(pool, budget.account, holders), bytes, false);
+    }
+
+    synchronized boolean couldHoldTimes(MemoryBudget budget, int factor) {
+        var held = budget.holders.getLast().balance[budget.account.ordinal()];
+        return fits(budget, factor * held, false);
     }
 
     synchronized void cancelWait(Object waiter) {
@@ -152,44 +145,32 @@ final class Pool {
     }
 
     private boolean tryServe(Wait wait) {
-        var fits = check(wait.budget, wait.bytes, false) != Grant.REJECTED;
+        var fits = fits(wait.budget, wait.bytes, false);
         if (fits) {
             book(wait.budget, wait.bytes);
         }
         return fits;
     }
 
-    private Grant check(MemoryBudget budget, long bytes, boolean isSmall) {
+    private boolean fits(MemoryBudget budget, long bytes, boolean isSmall) {
         var account = budget.account;
-        var ofAccount =
-                check(
-                        budget.holders,
-                        account.ordinal(),
-                        account.bytesMax(bytesMax),
-                        bytes,
-                        isSmall);
-        var ofTotal = check(budget.holders, TOTAL, bytesMax, bytes, isSmall);
-        return ofAccount.compareTo(ofTotal) > 0 ? ofAccount : ofTotal;
+        return fits(budget.holders, account.ordinal(), account.bytesMax(bytesMax), bytes, isSmall)
+                && fits(budget.holders, TOTAL, bytesMax, bytes, isSmall);
     }
 
     /// Whether every holder stays within its share of one column of the balances.
-    private Grant check(List<Holder> holders, int column, long max, long bytes, boolean isSmall) {
+    private boolean fits(List<Holder> holders, int column, long max, long bytes, boolean isSmall) {
         var share = max;
         var ofParent = balance[column];
-        var isNearlyFull = false;
         for (var holder : holders) {
             var held = holder.balance[column];
             share = Math.min(FairShare.of(share, ofParent - held), max / holder.divisor);
             if (held + bytes > (isSmall ? share : share - share / 8)) {
-                return Grant.REJECTED;
+                return false;
             }
-            isNearlyFull |= held + bytes > share - share / 16;
             ofParent = held;
         }
-        if (balance[column] + bytes > max) {
-            return Grant.REJECTED;
-        }
-        return isNearlyFull ? Grant.NEARLY_FULL : Grant.GRANTED;
+        return balance[column] + bytes <= max;
     }
 
     private void book(MemoryBudget budget, long bytes) {

@@ -1,7 +1,5 @@
 package io.balsa.server.service.memory;
 
-import io.balsa.server.service.memory.Pool.Grant;
-
 import java.util.concurrent.Executor;
 
 /// The memory of one message. Thread-safe.
@@ -10,7 +8,6 @@ public final class Reservation {
     private long bytes;
     private boolean isDone;
     private boolean isWaiting;
-    private boolean mustArriveInOneRead;
 
     Reservation(MemoryBudget budget) {
         this.budget = budget;
@@ -23,26 +20,9 @@ public final class Reservation {
         if (isDone) {
             return true;
         }
-        var grant = budget.take(more, bytes + more <= MemoryBudget.SMALL_BYTES_MAX);
-        if (grant == Grant.REJECTED) {
-            return false;
-        }
-        bytes += more;
-        mustArriveInOneRead |= grant == Grant.NEARLY_FULL;
-        return true;
-    }
-
-    /// Like [#add], for bytes that may be held for long.
-    public synchronized boolean addLasting(long more) {
-        if (!add(more)) {
-            return false;
-        }
-        if (!mustArriveInOneRead) {
-            return true;
-        }
-        mustArriveInOneRead = false;
-        shrink(more);
-        return false;
+        var isTaken = budget.take(more, bytes + more <= MemoryBudget.SMALL_BYTES_MAX);
+        bytes += isTaken ? more : 0;
+        return isTaken;
     }
 
     /// Reserves more bytes as soon as the budget allows it, and then runs `next`, unless [#end] has
@@ -85,11 +65,6 @@ public final class Reservation {
         return bytes;
     }
 
-    /// Whether it uses memory reserved for messages that arrive in one read.
-    public synchronized boolean mustArriveInOneRead() {
-        return mustArriveInOneRead;
-    }
-
     /// Releases some bytes.
     public synchronized void shrink(long fewer) {
         if (!isDone && fewer > 0) {
@@ -101,7 +76,6 @@ public final class Reservation {
     /// Releases everything. May be called again.
     public synchronized void release() {
         shrink(bytes);
-        mustArriveInOneRead = false;
     }
 
     /// Releases everything permanently. Later reservations have no effect.

@@ -32,9 +32,11 @@ import java.util.concurrent.Executor;
 public final class Call implements CallerContext {
     private static final Object IN_PROCESS = new Object();
 
-    /// A smaller response fits what its connection has to itself. A larger one gets twice this much
-    /// for its call.
-    private static final int PREPAID_BYTES_MIN = 4 << 10;
+    /// What a call is charged anyway covers a smaller response.
+    private static final int PREPAID_BYTES_MIN = 2 << 10;
+
+    /// What a larger response needs in addition, for its call.
+    private static final int CALL_BYTES = 8 << 10;
 
     private final Pipeline pipeline;
     private final Endpoint endpoint;
@@ -119,10 +121,7 @@ public final class Call implements CallerContext {
     public @Nullable CompletableFuture<Boolean> prepayResponse(long bytes) {
         var budget =
                 bytes < PREPAID_BYTES_MIN || !mayWait ? null : memory().budget(Account.RESPONSES);
-        var paid =
-                budget == null
-                        ? null
-                        : budget.prepay(memory().encodedBytes(bytes) + 2 * PREPAID_BYTES_MIN);
+        var paid = budget == null ? null : budget.prepay(memory().encodedBytes(bytes) + CALL_BYTES);
         return paid == null || paid.isDone() ? null : paid;
     }
 

@@ -66,7 +66,7 @@ class LedgerTest {
     void aGreedyConnectionLeavesCapacityForItsOwnersOthersAndForRenewals(Account account) {
         fill(budget(account, "a", true, "greedy"));
 
-        assertThat(reservation(account, "a").add(1 << 18)).isTrue();
+        assertThat(reservation(account, "a").add(1 << 17)).isTrue();
         var renewal = new Classification("a", true, Reserve.RENEWAL);
         assertThat(ledger.newPayer(renewal).budget(account).reservation().add(1 << 20)).isTrue();
     }
