@@ -3,15 +3,19 @@ package client
 import (
 	"context"
 	"fmt"
+	"net"
+	"os"
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"google.golang.org/grpc"
 	"google.golang.org/grpc/metadata"
 )
 
-// These tests put honest load on one connection, which no limit may refuse.
+// These tests put honest load on a member, which no limit may refuse.
 
 // together runs `count` steps on `workers` goroutines, and fails with the first error.
 func together(t *testing.T, workers, count int, step func(int) error) {
@@ -120,4 +124,123 @@ func TestLoadOfManyKeys(t *testing.T) {
 		t.Fatal(err)
 	}
 	expect(t, fmt.Sprint(len(all.Kvs)), fmt.Sprint(batches*batchKeys))
+}
+
+// More calls at once than a member has memory for.
+func TestLoadOfLargeBursts(t *testing.T) {
+	for _, burst := range []struct{ connections, calls, bytes int }{
+		{1, 20_000, 100}, {50, 20_000, 100}, {1, 1_000, 100_000}, {20, 1_000, 100_000}, {1, 300, 1_000_000},
+	} {
+		t.Run(fmt.Sprint(burst), func(t *testing.T) {
+			var clients []*clientv3.Client
+			for range burst.connections {
+				clients = append(clients, openOne(t, 0))
+			}
+			key, value := emptyPrefix(t, clients[0])+"a", strings.Repeat("v", burst.bytes)
+			together(t, burst.calls, burst.calls, func(i int) error {
+				_, err := clients[i%len(clients)].Put(within(t), key, value)
+				return err
+			})
+			together(t, burst.calls, burst.calls, func(i int) error {
+				_, err := clients[i%len(clients)].Get(within(t), key)
+				return err
+			})
+		})
+	}
+}
+
+func TestLoadOfLargeLeases(t *testing.T) {
+	const keys, keyBytes = 1_000, 10_000
+	client := openOne(t, 0)
+	at := emptyPrefix(t, client) + strings.Repeat("k", keyBytes)
+	lease, err := client.Grant(within(t), 600)
+	if err != nil {
+		t.Fatal(err)
+	}
+	together(t, 16, keys, func(i int) error {
+		_, err := client.Put(within(t), fmt.Sprint(at, i), "", clientv3.WithLease(lease.ID))
+		return err
+	})
+	together(t, 8, 8, func(int) error {
+		status, err := client.TimeToLive(within(t), lease.ID, clientv3.WithAttachedKeys())
+		if err == nil && len(status.Keys) != keys {
+			return fmt.Errorf("%d keys", len(status.Keys))
+		}
+		return err
+	})
+}
+
+// Only the first member accepts requests of this size, and it leads.
+func TestARaisedLimitOfOneMember(t *testing.T) {
+	config := settings(t, "", "")
+	config.Endpoints, config.MaxCallSendMsgSize = config.Endpoints[:1], 32<<20
+	first, err := clientv3.New(config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer first.Close()
+	status, err := first.Status(within(t), config.Endpoints[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	for member := range 3 {
+		// Only the leader does it.
+		openOne(t, member).MoveLeader(within(t), status.Header.MemberId)
+	}
+	if status, err = first.Status(within(t), config.Endpoints[0]); err != nil || status.Leader != status.Header.MemberId {
+		t.Fatalf("the first member does not lead: %v, %v", status, err)
+	}
+
+	put(t, first, "app/large", strings.Repeat("v", 20_000_000))
+
+	for member := range 3 {
+		client := openOne(t, member)
+		put(t, client, "app/small", "v")
+		large, err := client.Get(within(t), "app/large")
+		if err != nil {
+			t.Fatal(err)
+		}
+		expect(t, fmt.Sprint(len(large.Kvs[0].Value)), "20000000")
+	}
+}
+
+// Reports the lists per second while another address reads a key once a second, relative to those without it.
+func BenchmarkListsBesideAnOccasionalReader(b *testing.B) {
+	endpoint := strings.Split(os.Getenv("ENDPOINTS"), ",")[:1]
+	connect := func(from string) *clientv3.Client {
+		dialer := net.Dialer{LocalAddr: &net.TCPAddr{IP: net.ParseIP(from)}}
+		dial := grpc.WithContextDialer(func(ctx context.Context, _ string) (net.Conn, error) {
+			return dialer.DialContext(ctx, "tcp", endpoint[0])
+		})
+		client, err := clientv3.New(clientv3.Config{Endpoints: endpoint, DialOptions: []grpc.DialOption{dial}})
+		if err != nil {
+			b.Fatal(err)
+		}
+		b.Cleanup(func() { client.Close() })
+		return client
+	}
+	check := func(_ any, err error) {
+		if err != nil {
+			b.Fatal(err)
+		}
+	}
+	lister, reader := connect("127.0.0.1"), connect("127.0.0.2")
+	for i := range 1_000 {
+		check(lister.Put(b.Context(), fmt.Sprint("list/", i), strings.Repeat("v", 4_000)))
+	}
+	var lists [2]float64
+	for round := range 10 {
+		for range 3 {
+			if round%2 == 1 {
+				check(reader.Get(b.Context(), "list/0"))
+			}
+			for start := time.Now(); time.Since(start) < time.Second; {
+				check(lister.Get(b.Context(), "list/", clientv3.WithPrefix()))
+				if round >= 2 { // The first two warm up.
+					lists[round%2]++
+				}
+			}
+		}
+	}
+	b.ReportMetric(lists[1]/lists[0], "ratio")
 }

@@ -16,7 +16,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 if [ -n "${ENDPOINTS-}" ]; then
   begin_checks
   build_go_tests
-  run_go_tests "$ENDPOINTS" 'existing servers' -test.skip "$([ -n "${USERS-}" ] || echo ^TestAuth)"
+  run_go_tests "$ENDPOINTS" 'existing servers' -test.skip "^TestARaised$([ -n "${USERS-}" ] || echo '|^TestAuth')"
   exit
 fi
 
@@ -26,7 +26,7 @@ build_go_tests
 BALSA_JAVA_OPTS=-Xmx626m start_three
 all=$(client 1),$(client 2),$(client 3)
 step 'Run all tests'
-run_go_tests "$all" 'three members' -test.skip '^Test(Auth|Load)'
+run_go_tests "$all" 'three members' -test.skip '^Test(Auth|Load|ARaised)'
 step 'Run the tests of load'
 run_go_tests "$all" 'load' -test.run ^TestLoad
 step 'Run one while a follower is killed'
@@ -39,6 +39,27 @@ step 'Run the tests of large values with the smallest heap'
 run_go_tests "$all" 'smallest heap' -test.run ^TestLoadOfLarge
 stop_three
 
+# Starts three members with etcd's flags, of which only the first accepts large requests: start_with_flags COMMAND...
+start_with_flags() {
+  local id cluster
+  cluster=m1=http://$(peer 1),m2=http://$(peer 2),m3=http://$(peer 3)
+  for id in 1 2 3; do
+    "$@" --name "m$id" --data-dir "$work_dir/member-$id" --initial-cluster "$cluster" --election-timeout 5000 \
+      --listen-client-urls "http://$(client "$id")" --advertise-client-urls "http://$(client "$id")" \
+      --listen-peer-urls "http://$(peer "$id")" --initial-advertise-peer-urls "http://$(peer "$id")" \
+      --max-request-bytes $((id == 1 ? 32 << 20 : 3 << 19)) >"$work_dir/member-$id.log" 2>&1 9>&- &
+    pids[id]=$!
+  done
+}
+
+for server in Balsa etcd; do
+  step "Raise the limit of requests on one member of $server, and list beside an occasional reader"
+  if [ $server = etcd ]; then start_with_flags etcd; else BALSA_JAVA_OPTS=-Xmx626m start_with_flags "$balsa" etcd; fi
+  run_go_tests "$all" "raised limit on $server" -test.run ^TestARaised -test.bench .
+  grep -a ' ratio$' "$work_dir/tests-raised-limit-on-$server.txt"
+  stop_three
+done
+
 step 'Run the tests of load against etcd'
 etcd --data-dir "$work_dir/etcd" --listen-client-urls "http://$(client 1)" --advertise-client-urls "http://$(client 1)" \
   --listen-peer-urls "http://$(client 2)" >"$work_dir/etcd.log" 2>&1 9>&- &
@@ -48,4 +69,4 @@ stop_three
 
 start_three_with_auth
 step 'Run all tests with TLS and authentication'
-run_go_tests "$all" 'TLS and authentication' -test.skip ^TestLoad
+run_go_tests "$all" 'TLS and authentication' -test.skip '^Test(Load|ARaised)'
