@@ -11,6 +11,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.server.net.http2.Http2Output.Headers;
+import io.grpc.InternalMetadata;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusException;
@@ -20,6 +21,7 @@ import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.handler.codec.http2.ReadOnlyHttp2Headers;
 import io.netty.util.AsciiString;
 
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;
@@ -70,14 +72,15 @@ public final class GrpcHeaders {
                     .withDescription("more than " + HEADERS_MAX + " headers")
                     .asException();
         }
-        var metadata = new Metadata();
+        var pairs = new ArrayList<byte[]>();
         for (var header : request) {
             var name = AsciiString.of(header.getKey());
             if (!isReserved(name) && isValid(name)) {
-                put(metadata, name.toString(), header.getValue().toString());
+                pairs.add(name.toByteArray());
+                pairs.add(value(name, AsciiString.of(header.getValue()).toByteArray()));
             }
         }
-        return metadata;
+        return InternalMetadata.newMetadata(pairs.toArray(byte[][]::new));
     }
 
     private static boolean isReserved(AsciiString name) {
@@ -99,15 +102,9 @@ public final class GrpcHeaders {
         return true;
     }
 
-    private static void put(Metadata metadata, String name, String value) throws StatusException {
-        if (!name.endsWith(BINARY_HEADER_SUFFIX)) {
-            metadata.put(Metadata.Key.of(name, ASCII_STRING_MARSHALLER), value);
-            return;
-        }
+    private static byte[] value(AsciiString name, byte[] sent) throws StatusException {
         try {
-            metadata.put(
-                    Metadata.Key.of(name, BINARY_BYTE_MARSHALLER),
-                    Base64.getDecoder().decode(value));
+            return name.endsWith(BINARY_HEADER_SUFFIX) ? Base64.getDecoder().decode(sent) : sent;
         } catch (IllegalArgumentException _) {
             throw Status.INTERNAL
                     .withDescription("malformed binary metadata in " + name)
