@@ -78,8 +78,8 @@ final class RangeExecution {
     /// Executes the query. The result is undefined if `budget` is exhausted.
     static RangeResult execute(
             OrderedKeyValues keyValues, RangeQuery query, long revision, WorkBudget budget) {
-        var count = keyValues.count(query.keys());
         if (query.projection() == Projection.COUNT) {
+            var count = keyValues.count(query.keys());
             budget.chargeKeys(1);
             return new RangeResult(revision, List.of(), false, count);
         }
@@ -87,7 +87,7 @@ final class RangeExecution {
         var found =
                 cutsBeforeSorting(query)
                         ? first(keyValues, query, limit, budget)
-                        : limit < Math.min(count, SELECTED_KEYS_MAX)
+                        : limit < SELECTED_KEYS_MAX
                                 ? best(keyValues, query, limit, budget)
                                 : first(keyValues, query, Long.MAX_VALUE, budget);
         var page = new KeyValueList();
@@ -95,7 +95,10 @@ final class RangeExecution {
             var keyValue = found.get(i);
             page.add(query.projection() == Projection.KEYS ? keyValue.withoutValue() : keyValue);
         }
-        return new RangeResult(revision, page, found.size() > limit, count);
+        var isMore = found.size() > limit;
+        var hasAll = !isMore && query.filter().equals(RevisionFilter.NONE);
+        return new RangeResult(
+                revision, page, isMore, hasAll ? found.size() : keyValues.count(query.keys()));
     }
 
     /// Like [#execute], for one of many ranges in a transaction. Key-values that the index does not
