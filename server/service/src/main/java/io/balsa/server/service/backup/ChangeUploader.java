@@ -7,6 +7,7 @@ import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.server.service.backup.BackupReadView.State;
 import io.balsa.server.service.backup.archive.ChangeObject;
 import io.balsa.server.service.backup.archive.LeaseChanges;
+import io.balsa.server.service.backup.archive.LeaseTtls;
 import io.balsa.server.service.backup.archive.ObjectName;
 import io.balsa.server.service.backup.archive.RevisionMark;
 import io.balsa.server.service.backup.archive.Timeline;
@@ -21,8 +22,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /// Uploads the change objects of one term, in order. Its methods block, and one thread at a time
 /// calls them.
@@ -55,7 +54,7 @@ final class ChangeUploader {
     private @Nullable Unsent unsent;
 
     /// Those that the objects of this term record.
-    private final SortedMap<Long, Long> leases = new TreeMap<>();
+    private LeaseTtls leases = LeaseTtls.NONE;
 
     /// Until then, the backup may have more from an earlier term.
     private boolean hasRecordedAllLeases;
@@ -88,7 +87,7 @@ final class ChangeUploader {
     /// @return whether one does
     boolean upload(State state, boolean needsObject, Listener listener) throws IOException {
         send(listener);
-        var current = LeaseChanges.ttlMillisOf(state.content().leases());
+        var current = LeaseTtls.of(state.content().leases());
         var isUnchanged =
                 revision == state.mark().revision()
                         && authRevision == state.content().auth().revision()
@@ -115,7 +114,7 @@ final class ChangeUploader {
         }
     }
 
-    private Unsent encodeNext(State state, SortedMap<Long, Long> current) throws IOException {
+    private Unsent encodeNext(State state, LeaseTtls current) throws IOException {
         var last = state.mark().revision();
         var encoder = new ChangeObject.Encoder();
         var after = revision;
@@ -128,11 +127,12 @@ final class ChangeUploader {
             marks = marks.tailMap(marks.lastKey(), true);
         }
         var name = new ObjectName(leader.term(), ++sequence, after, end, timeOf(end, marks));
+        // The keys of an object that ends before `state` may also need leases that have ended by
+        // then.
+        var recorded = end == last ? current : leases.max(current);
         var leaseChanges =
-                end == last
-                        ? LeaseChanges.between(hasRecordedAllLeases ? leases : null, current)
-                        : LeaseChanges.grantedBetween(leases, current);
-        leaseChanges.applyTo(leases);
+                LeaseChanges.between(hasRecordedAllLeases || end != last ? leases : null, recorded);
+        leases = recorded;
         hasRecordedAllLeases |= end == last;
         revision = end;
         return new Unsent(name, Bytes.owning(encoder.finish(name, take(marks), leaseChanges)));

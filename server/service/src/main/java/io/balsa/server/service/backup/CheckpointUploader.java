@@ -4,7 +4,7 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.server.service.backup.BackupReadView.State;
 import io.balsa.server.service.backup.archive.CheckpointObject;
 import io.balsa.server.service.backup.archive.DamagedObjectException;
-import io.balsa.server.service.backup.archive.LeaseChanges;
+import io.balsa.server.service.backup.archive.LeaseTtls;
 import io.balsa.server.service.backup.archive.ObjectName;
 import io.balsa.server.service.backup.archive.Timeline;
 import io.balsa.server.service.backup.archive.Timeline.Kind;
@@ -82,7 +82,7 @@ final class CheckpointUploader {
         } finally {
             reusable = Stream.concat(pass.named.stream(), pass.candidates.stream()).toList();
         }
-        var leases = LeaseChanges.ttlMillisOf(content.leases());
+        var leases = LeaseTtls.of(content.leases());
         timeline.putCheckpoint(name, new CheckpointObject(state.mark(), leases, pass.named));
     }
 

@@ -3,7 +3,7 @@ package io.balsa.server.service.backup.archive;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.Map;
 
 /// The whole state at the end of a change object. It is uploaded after the objects that it names.
 ///
@@ -13,7 +13,7 @@ import java.util.SortedMap;
 /// @param mark includes the users and roles
 /// @param leases the TTL in milliseconds, by id
 public record CheckpointObject(
-        RevisionMark mark, SortedMap<Long, Long> leases, List<ValueObject> values) {
+        RevisionMark mark, Map<Long, Long> leases, List<ValueObject> values) {
     static CheckpointObject read(ObjectReader in) throws IOException {
         var mark = in.mark();
         if (mark.auth() == null) {

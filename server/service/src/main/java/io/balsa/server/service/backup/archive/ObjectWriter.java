@@ -13,7 +13,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.SortedMap;
+import java.util.Map;
 import java.util.zip.CRC32C;
 
 /// Encodes an object; [ObjectReader] decodes it.
@@ -103,7 +103,7 @@ final class ObjectWriter {
         }
     }
 
-    void leases(SortedMap<Long, Long> ttlMillis) {
+    void leases(Map<Long, Long> ttlMillis) {
         number(ttlMillis.size());
         ttlMillis.forEach((id, millis) -> {
             number(id);

@@ -54,7 +54,7 @@ public final class RestorePoint implements StoreContent {
         this.timeline = timeline;
         this.progress = progress;
         this.values = checkpoint.values();
-        this.leases = checkpoint.leases();
+        this.leases = new TreeMap<>(checkpoint.leases());
         this.mark = checkpoint.mark();
         this.auth = requireNonNull(mark.auth());
         this.revision = mark.revision();
