@@ -124,6 +124,11 @@ func TestLoadOfManyKeys(t *testing.T) {
 		t.Fatal(err)
 	}
 	expect(t, fmt.Sprint(len(all.Kvs)), fmt.Sprint(batches*batchKeys))
+	txn, err := client.Txn(within(t)).Then(clientv3.OpGet(at, clientv3.WithPrefix(), clientv3.WithKeysOnly())).Commit()
+	if err != nil {
+		t.Fatal(err)
+	}
+	expect(t, fmt.Sprint(len(txn.Responses[0].GetResponseRange().Kvs)), fmt.Sprint(batches*batchKeys))
 }
 
 // More calls at once than a member has memory for.

@@ -205,12 +205,12 @@ class WorkLimitsTest {
     }
 
     @Test
-    void aTransactionThatOnlyReadsHasTheSameLimits() {
+    void aTransactionThatOnlyReadsMayVisitEveryKeyInAddition() {
         var txn = new Txn(List.of(), Collections.nCopies(3, LATEST), List.of());
 
-        assertThat(store.read(txn, new WorkLimits(2 * KEYS)).result())
+        assertThat(store.read(txn, new WorkLimits(KEYS)).result())
                 .isEqualTo(new Rejected(store.revision(), Problem.TOO_MANY_KEYS));
-        assertThat(store.read(txn, new WorkLimits(4 * KEYS)).result())
+        assertThat(store.read(txn, new WorkLimits(2 * KEYS + 100)).result())
                 .isInstanceOf(TxnResult.class);
     }
 

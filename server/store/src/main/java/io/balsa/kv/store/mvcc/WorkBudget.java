@@ -19,6 +19,11 @@ public final class WorkBudget {
         return new WorkBudget(limits.transactionKeysMax());
     }
 
+    /// For a transaction that may visit `more` keys beyond its limit.
+    public static WorkBudget of(WorkLimits limits, long more) {
+        return new WorkBudget(Math.min(limits.transactionKeysMax(), Long.MAX_VALUE - more) + more);
+    }
+
     /// For requests that have already been checked.
     public static WorkBudget unlimited() {
         return of(WorkLimits.NONE);

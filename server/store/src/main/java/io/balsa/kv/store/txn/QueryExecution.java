@@ -2,6 +2,7 @@ package io.balsa.kv.store.txn;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
+import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
@@ -35,8 +36,12 @@ public final class QueryExecution {
         this.budget = budget;
     }
 
+    /// A range has no limit. So a transaction may visit every key once, in addition to its limit.
     public static KvResult run(Operation query, ReadView view, WorkLimits limits) {
-        var budget = query instanceof Txn ? WorkBudget.of(limits) : WorkBudget.unlimited();
+        var budget =
+                query instanceof Txn
+                        ? WorkBudget.of(limits, view.latest().count(KeyRange.ALL))
+                        : WorkBudget.unlimited();
         var result = new QueryExecution(view, budget).run(query);
         var problem = budget.problem();
         return problem == null ? result : new Rejected(view.revision(), problem);
