@@ -12,8 +12,6 @@ import io.balsa.server.config.ConfigReader;
 import io.balsa.server.startup.MemberStarter;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
-import io.balsa.wire.etcd.LeaseGrantRequest;
-import io.balsa.wire.etcd.LeaseGrpc;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.RequestOp;
 import io.balsa.wire.etcd.TxnRequest;
@@ -91,9 +89,6 @@ class ReloadTest {
     void laterRequestsMeetTheNewLimits() throws Exception {
         var server = members.alone();
         var client = new StoreClient(members, server);
-        var leases = LeaseGrpc.newBlockingStub(members.channel(server));
-        var grant = LeaseGrantRequest.newBuilder().setTTL(600).build();
-        var _ = leases.leaseGrant(grant);
         for (var key : "abc".split("", 3)) {
             client.put(key, VALUE);
         }
@@ -107,16 +102,14 @@ class ReloadTest {
                 server,
                 Map.of(
                         "limits.value_bytes_max", "100",
-                        "limits.leases_max", "1",
                         "limits.txn_keys_max", "2"));
 
         assertThatThrownBy(() -> client.put("key", VALUE)).hasMessageContaining("too large");
-        assertThatThrownBy(() -> leases.leaseGrant(grant)).hasMessageContaining("too many");
+
         assertThatThrownBy(() -> kv.txn(scan.build())).hasMessageContaining("keys");
 
         reload(server, Map.of());
         client.put("key", VALUE);
-        var _ = leases.leaseGrant(grant);
         var _ = kv.txn(scan.build());
     }
 
@@ -126,10 +119,12 @@ class ReloadTest {
         var health = members.leader(servers).running().member().health();
 
         for (var server : servers) {
-            reload(server, Map.of("limits.leases_max", "7", "limits.request_bytes_max", "9000"));
+            reload(
+                    server,
+                    Map.of("limits.txn_operations_max", "7", "limits.request_bytes_max", "9000"));
             members.advance(Duration.ofSeconds(10));
 
-            assertThat(health.verdict().toString().contains("limits.leases_max"))
+            assertThat(health.verdict().toString().contains("limits.txn_operations_max"))
                     .isEqualTo(server != servers.getLast());
             assertThat(health.verdict().toString()).doesNotContain("request_bytes_max");
         }

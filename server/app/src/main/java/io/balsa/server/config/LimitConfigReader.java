@@ -8,7 +8,6 @@ import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.node.NodeLimits;
 import io.balsa.server.config.ServerConfig.Limits;
-import io.balsa.server.config.ServerConfig.StoreLimits;
 import io.balsa.server.config.Settings.Bounds;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.net.limit.ClientPortLimits.KeepAlive;
@@ -21,7 +20,6 @@ final class LimitConfigReader {
     static final long BYTES_MAX = 1L << 40;
     private static final long MILLIS_MAX = 86_400_000;
     private static final int COUNT_MAX = 64 << 20;
-    private static final int LEASES_MAX = 500_000;
 
     /// The cached entries, and those in flight to each of two followers, take half of
     /// [HeapPart#REPLICATION]. The other half is for commands that other members forward.
@@ -44,12 +42,7 @@ final class LimitConfigReader {
                         count("txn_operations_max", defaults.operationsMax()),
                         new WorkLimits(
                                 count("txn_keys_max", (int) defaults.work().transactionKeysMax())));
-        return new Limits(
-                requests,
-                port(),
-                watches(),
-                new StoreLimits(quota(), count("leases_max", LEASES_MAX)),
-                member());
+        return new Limits(requests, port(), watches(), quota(), member());
     }
 
     private ClientPortLimits port() {

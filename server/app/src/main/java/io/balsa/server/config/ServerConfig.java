@@ -70,7 +70,6 @@ public record ServerConfig(
                     "backup.retention_secs",
                     "limits.store_bytes_max",
                     "limits.index_bytes_max",
-                    "limits.leases_max",
                     "limits.key_bytes_max",
                     "limits.value_bytes_max",
                     "limits.txn_operations_max",
@@ -307,14 +306,8 @@ public record ServerConfig(
             KvLimits requests,
             ClientPortLimits port,
             WatchLimits watches,
-            StoreLimits store,
+            Quota quota,
             NodeLimits member) {}
-
-    /// The storage quotas. Puts are rejected once half of the voters have reached theirs.
-    ///
-    /// @param quota its `bytes` are 0 for as many as fit the disk
-    /// @param leasesMax the maximum number of leases
-    public record StoreLimits(Quota quota, int leasesMax) {}
 
     /// What to log, in which format, and where.
     ///

@@ -60,9 +60,7 @@ public record MemberStarter(ServerConfig config) {
                 "limits.request_bytes_max",
                 requests.requestBytesMax(),
                 "limits.txn_operations_max",
-                requests.operationsMax(),
-                "limits.leases_max",
-                config.limits().store().leasesMax());
+                requests.operationsMax());
     }
 
     /// The setup of the member's Raft node.
@@ -98,9 +96,8 @@ public record MemberStarter(ServerConfig config) {
                 limits.requests(),
                 limits.watches(),
                 config.history(),
-                limits.store().quota(),
+                limits.quota(),
                 config.storage().scrubIntervalNanos(),
-                limits.store().leasesMax(),
                 config.backups(),
                 new MemberSettings.Access(
                         config.security().tokens(),

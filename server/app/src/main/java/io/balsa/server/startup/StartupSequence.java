@@ -83,7 +83,7 @@ public final class StartupSequence {
     /// Passes a changed configuration to the parts that have been opened.
     public void reload(ServerConfig changed) {
         reloads.forEach(part -> part.accept(changed));
-        StartupWarnings.warnOfSmallHeap(changed.limits().store().quota().indexBytes());
+        StartupWarnings.warnOfSmallHeap(changed.limits().quota().indexBytes());
     }
 
     /// A member that is serving clients.

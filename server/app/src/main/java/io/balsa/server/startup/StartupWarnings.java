@@ -54,7 +54,7 @@ public final class StartupWarnings {
         unauthenticatedPeers(config).forEach(LOG::warn);
         clientsAsPeers(config).ifPresent(LOG::warn);
         outboundRestrictions(config.security().peers()).ifPresent(LOG::warn);
-        warnOfSmallHeap(config.limits().store().quota().indexBytes());
+        warnOfSmallHeap(config.limits().quota().indexBytes());
         var idle = config.storage().unusedKeys();
         if (!idle.isEmpty()) {
             LOG.warn(

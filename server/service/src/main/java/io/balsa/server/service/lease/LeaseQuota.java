@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
-/// Keeps one user from exhausting the cluster's lease limit. Thread-safe.
+/// Keeps one user from exhausting the leases that users may have. Thread-safe.
 ///
 /// A user gets a [FairShare] of it. The store does not record who granted a lease, so each member
 /// counts the leases granted through it since startup, and takes all others for somebody else's.
@@ -32,15 +32,16 @@ final class LeaseQuota {
     }
 
     /// @param leases how many the cluster has
-    /// @param leasesMax the cluster's limit
+    /// @param leasesMax how many users may have together
     /// @throws RequestFailure if the user may not have another lease
-    void check(String user, int leases, int leasesMax) throws RequestFailure {
+    void check(String user, int leases, long leasesMax) throws RequestFailure {
         var granted = byUser.get(user);
         if (granted != null && !granted.hasCapacity(leases, leasesMax)) {
             throw RequestFailure.rejected(
                     FailureCategory.OVERLOADED,
-                    "too many leases: this user has its share of limits.leases_max, which is "
-                            + leasesMax);
+                    "too many leases: this user has its share of the %d that fit the heap:"
+                                    .formatted(leasesMax)
+                            + " revoke some, or raise the heap");
         }
     }
 
@@ -63,7 +64,7 @@ final class LeaseQuota {
             }
         }
 
-        synchronized boolean hasCapacity(int leases, int leasesMax) {
+        synchronized boolean hasCapacity(int leases, long leasesMax) {
             if (nanoClock.getAsLong() - sweptAt >= SWEEP_NANOS
                     && !isBelowShare(leases, leasesMax)) {
                 sweep();
@@ -71,7 +72,7 @@ final class LeaseQuota {
             return isBelowShare(leases, leasesMax);
         }
 
-        private boolean isBelowShare(int leases, int leasesMax) {
+        private boolean isBelowShare(int leases, long leasesMax) {
             return ids.isEmpty()
                     || ids.size() < FairShare.of(leasesMax, Math.max(0, leases - ids.size()));
         }

@@ -10,6 +10,7 @@ import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.command.Command.GrantLease;
 import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.lease.LeaseClock;
+import io.balsa.kv.store.lease.LeaseTable;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
@@ -64,22 +65,10 @@ public final class Leases {
 
     private final StoreRequests requests;
     private final ReplicatedStore store;
-    private volatile Limits limits;
+    private final long ttlMillisMin;
     private final LeaseClock clock;
     private final LeaseRenewalBatcher renewals;
     private final LeaseQuota quota;
-
-    /// The limits for leases.
-    ///
-    /// @param ttlMillisMin shorter TTLs are raised to this, because they would not survive an
-    ///   election
-    /// @param leasesMax the maximum number of leases in the cluster
-    public record Limits(long ttlMillisMin, int leasesMax) {
-        /// Enough for an election and a renewal, as in etcd.
-        public static Limits of(long electionNanos, int leasesMax) {
-            return new Limits(NANOSECONDS.toMillis(electionNanos * 3 / 2), leasesMax);
-        }
-    }
 
     /// The current state of a lease.
     ///
@@ -101,10 +90,10 @@ public final class Leases {
     }
 
     private Leases(
-            StoreRequests requests, LeaseClock clock, Limits limits, ServiceRuntime runtime) {
+            StoreRequests requests, LeaseClock clock, long electionNanos, ServiceRuntime runtime) {
         this.requests = requests;
         this.store = requests.store();
-        this.limits = limits;
+        this.ttlMillisMin = NANOSECONDS.toMillis(electionNanos * 3 / 2);
         this.clock = clock;
         this.runtime = runtime;
         this.renewals = new LeaseRenewalBatcher(store, runtime.scheduler());
@@ -119,19 +108,14 @@ public final class Leases {
 
     /// Starts serving leases and revoking expired ones.
     public static Leases start(
-            StoreRequests requests, LeaseClock clock, Limits limits, ServiceRuntime runtime) {
+            StoreRequests requests, LeaseClock clock, long electionNanos, ServiceRuntime runtime) {
         LeaseExpiryTask.start(requests.store(), clock, runtime.scheduler());
-        return new Leases(requests, clock, limits, runtime);
+        return new Leases(requests, clock, electionNanos, runtime);
     }
 
-    /// Changes the limit for later grants.
-    public void reload(int leasesMax) {
-        limits = new Limits(ttlMillisMin(), leasesMax);
-    }
-
-    /// The minimum TTL, in milliseconds.
+    /// Shorter TTLs are raised to this. It is enough for an election and a renewal, as in etcd.
     public long ttlMillisMin() {
-        return limits.ttlMillisMin();
+        return ttlMillisMin;
     }
 
     /// Creates a lease. The result is the granted TTL, as a [LeaseResult].
@@ -141,26 +125,26 @@ public final class Leases {
         if (ttlMillis > TTL_MILLIS_MAX) {
             return Request.invalid(RequestFailure.of(Problem.LEASE_TTL_TOO_LARGE));
         }
-        var grant =
-                requests.command(new GrantLease(id, Math.max(ttlMillis, limits.ttlMillisMin())));
+        var grant = requests.command(new GrantLease(id, Math.max(ttlMillis, ttlMillisMin)));
         return grant.withCost(WorkClass.WRITE, 1)
                 .withAction(call -> {
-                    if (clock.size() >= limits.leasesMax()) {
-                        throw RequestFailure.rejected(
-                                FailureCategory.OVERLOADED,
-                                "too many leases: limits.leases_max is " + limits.leasesMax());
-                    }
                     var users = store.auth();
                     if (users.isEnabled()
                             && call.principal() instanceof Principal.User(var name, _)
                             && !users.isRoot(name)) {
-                        quota.check(name, clock.size(), limits.leasesMax());
+                        quota.check(name, clock.size(), leasesMax());
                         return grant.action()
                                 .execute(call)
                                 .whenComplete((_, _) -> quota.onGranted(name, id));
                     }
                     return grant.action().execute(call);
                 });
+    }
+
+    /// Any user may grant leases, so those of users leave half of the quota to keys.
+    private long leasesMax() {
+        var bytes = store.effectiveQuota().indexBytes();
+        return (bytes == 0 ? Long.MAX_VALUE : bytes) / 2 / LeaseTable.LEASE_BYTES;
     }
 
     /// A new lease id. It is positive and unguessable, because anyone who knows the id of a lease

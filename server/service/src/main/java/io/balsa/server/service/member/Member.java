@@ -156,7 +156,7 @@ public final class Member implements AutoCloseable {
         this.watches = WatchHub.start(replica, events, settings.watches(), runtime);
         this.removal = node.watchGroup(this::checkRemoval);
         this.leaderChanges = node.onLeaderChange(this::resumeRequestsIfLed);
-        this.leases = Leases.start(requests, core.leaseClock, leaseLimits(electionNanos), runtime);
+        this.leases = Leases.start(requests, core.leaseClock, electionNanos, runtime);
         this.locks = Locks.start(requests, watches, leases, scheduler);
         this.readiness = new Readiness(store, runtime);
         this.leaderPresence = new LeaderPresence(node::state, electionNanos, scheduler);
@@ -171,10 +171,6 @@ public final class Member implements AutoCloseable {
                         store, () -> latest.quota(), upkeep, node.switches(), scheduler);
         this.health = startHealth(core);
         this.autopilot = autopilot(raft);
-    }
-
-    private Leases.Limits leaseLimits(long electionNanos) {
-        return Leases.Limits.of(electionNanos, settings.leasesMax());
     }
 
     /// Starts a member, which restores its store from its snapshot and its log.
@@ -400,7 +396,7 @@ public final class Member implements AutoCloseable {
                         ? store.initialQuota()
                         : QuotaSizing.fit(changed.quota(), upkeep.space().capacityBytes()));
         watches.reload(changed.watches());
-        leases.reload(changed.leasesMax());
+
         if (backups != null && changed.backups() != null) {
             backups.reload(changed.backups());
         }

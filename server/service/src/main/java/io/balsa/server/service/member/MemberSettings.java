@@ -24,7 +24,6 @@ public record MemberSettings(
         Retention history,
         Quota quota,
         long scrubIntervalNanos,
-        int leasesMax,
         @Nullable BackupSettings backups,
         Access access,
         AutopilotSettings autopilot,

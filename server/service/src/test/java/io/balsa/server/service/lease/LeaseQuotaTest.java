@@ -55,7 +55,7 @@ class LeaseQuotaTest {
                 member.onGranted(user, lastId);
             }
         } catch (RequestFailure refused) {
-            assertThat(refused).hasMessageContaining("its share of limits.leases_max");
+            assertThat(refused).hasMessageContaining("its share of the 700");
         }
         return leases.size() - before;
     }

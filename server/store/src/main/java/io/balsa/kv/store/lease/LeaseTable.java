@@ -19,7 +19,7 @@ import java.util.TreeSet;
 public final class LeaseTable {
     /// Upper bounds of the memory of a lease, also in the [LeaseClock] and while a snapshot is
     /// restored, and of attaching a key to it. Part of the format.
-    private static final long LEASE_BYTES = 400;
+    public static final long LEASE_BYTES = 400;
 
     private static final long ATTACHED_KEY_BYTES = 64;
 

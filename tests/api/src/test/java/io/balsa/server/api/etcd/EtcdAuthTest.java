@@ -97,6 +97,22 @@ class EtcdAuthTest {
                 AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(role).build());
     }
 
+    @Test
+    void aUserCannotFillTheQuotaWithLeases() {
+        var server = members.alone(Map.of("limits.index_bytes_max", "280000"));
+        addUsers(server);
+        var leases = asAnn(server, LeaseGrpc.newBlockingStub(channel(server)));
+        var grant = LeaseGrantRequest.newBuilder().setTTL(600).build();
+
+        for (var i = 0; i < 300; i++) {
+            var _ = leases.leaseGrant(grant);
+        }
+
+        assertThatThrownBy(() -> leases.leaseGrant(grant))
+                .hasMessageStartingWith("RESOURCE_EXHAUSTED");
+        var _ = asAnn(server, kv(server)).put(put("a", "1").build());
+    }
+
     /// Otherwise one user would get another's response, and their own write would be lost.
     @Test
     void sessionsWithTheSameNameAreSeparatePerUser() {

@@ -100,18 +100,6 @@ class EtcdLeaseTest {
     }
 
     @Test
-    void rejectsMoreLeasesThanItsLimit() {
-        var server = members.alone(Map.of("limits.leases_max", "2"));
-        var _ = grant(server, 100, 1);
-        var _ = grant(server, 100, 2);
-
-        assertThatThrownBy(() -> grant(server, 100, 3))
-                .hasMessageStartingWith("RESOURCE_EXHAUSTED: etcdserver: ");
-        revoke(server, 1);
-        var _ = grant(server, 100, 3);
-    }
-
-    @Test
     void renewsManyLeasesOverOneStreamInOrder() {
         var server = members.alone();
         for (var id = 1; id <= 50; id++) {
