@@ -40,6 +40,8 @@ public final class NettyTls {
     private final boolean isClient;
     private final ClientAuth clientAuth;
     private final ApplicationProtocolConfig protocols;
+    private final HandshakeMemory handshakes =
+            new HandshakeMemory(Runtime.getRuntime().maxMemory() / 64);
     private volatile Wrapped wrapped;
 
     private NettyTls(
@@ -92,7 +94,7 @@ public final class NettyTls {
     ///
     /// @param handshakeNanosMax the connection is closed if the handshake takes longer
     public SslHandler handler(ByteBufAllocator buffers, long handshakeNanosMax) {
-        var handler = context().newHandler(buffers);
+        var handler = new BoundedSslHandler(context().newEngine(buffers), handshakes);
         handler.setHandshakeTimeout(handshakeNanosMax, TimeUnit.NANOSECONDS);
         return handler;
     }
