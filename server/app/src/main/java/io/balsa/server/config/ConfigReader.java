@@ -133,7 +133,7 @@ public final class ConfigReader {
                         new HistoryConfigReader(settings).retention(),
                         new BackupConfigReader(settings).backup(),
                         new BackupConfigReader(settings).restore(cluster.discovery()),
-                        new LimitConfigReader(settings).limits(),
+                        new LimitConfigReader(settings).limits(security.clients() != null),
                         new LoggingConfigReader(settings).logging(),
                         metrics,
                         security,

@@ -31,7 +31,8 @@ final class LimitConfigReader {
         this.settings = settings;
     }
 
-    Limits limits() {
+    /// @param hasTls whether clients may connect with TLS
+    Limits limits(boolean hasTls) {
         var defaults = KvLimits.DEFAULT;
         var request = count("request_bytes_max", defaults.requestBytesMax());
         var requests =
@@ -42,14 +43,14 @@ final class LimitConfigReader {
                         count("txn_operations_max", defaults.operationsMax()),
                         new WorkLimits(
                                 count("txn_keys_max", (int) defaults.work().transactionKeysMax())));
-        return new Limits(requests, port(), watches(), quota(), member());
+        return new Limits(requests, port(hasTls), watches(), quota(), member());
     }
 
-    private ClientPortLimits port() {
+    private ClientPortLimits port(boolean hasTls) {
         var defaults = ClientPortLimits.defaults();
         var timeouts = defaults.timeouts();
         return new ClientPortLimits(
-                count("connections_max", defaults.connectionsMax()),
+                count("connections_max", ClientPortLimits.affordableConnections(hasTls)),
                 count("calls_per_connection_max", defaults.callsPerConnectionMax()),
                 count("http_head_bytes_max", defaults.httpHeadBytesMax()),
                 defaults.httpBodyBytesMax(),

@@ -67,7 +67,7 @@ final class ProtocolChoice extends ByteToMessageDecoder {
             var _ = context.close();
             return;
         }
-        client = new ClientConnection(context.channel(), shared);
+        client = new ClientConnection(context.channel(), shared, listener.tls() != null);
         var timeoutNanos = limits.timeouts().handshakeTimeoutNanos();
         handshakeTimer = client.throttle().disconnectAfter(timeoutNanos);
         var tls = listener.tls();

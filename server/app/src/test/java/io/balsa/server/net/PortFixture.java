@@ -130,7 +130,7 @@ final class PortFixture implements AfterEachCallback {
             HttpHandler handler, ClientPortLimits limits, ClientConnection.Shared shared) {
         var channel = new EmbeddedChannel();
         channel.freezeTime();
-        var client = new ClientConnection(channel, shared);
+        var client = new ClientConnection(channel, shared, false);
         var decoder = new RequestDecoder(limits.httpHeadBytesMax());
         var connection = new Http11Connection(handler, limits, client, decoder, null);
         channel.pipeline().addLast(decoder, new HttpResponseEncoder(), connection);

@@ -90,7 +90,7 @@ public final class ClientConnection {
     private Reservation input;
 
     /// Admits a new connection, which may displace another.
-    public ClientConnection(Channel channel, Shared port) {
+    public ClientConnection(Channel channel, Shared port, boolean hasTls) {
         this.remote =
                 channel.remoteAddress() instanceof InetSocketAddress socket
                         ? socket
@@ -104,11 +104,12 @@ public final class ClientConnection {
         var unknown = new Classification(address, false, Reserve.NONE);
         this.owner = port.memory().ledger().newPayer(unknown);
         this.input = inputOf(unknown);
-        port.memory().ledger().addConnections(1);
+        var bytes = Ledger.connectionBytes(hasTls);
+        port.memory().ledger().addConnectionBytes(bytes);
         channel.closeFuture()
                 .addListener(_ -> {
                     input.end();
-                    port.memory().ledger().addConnections(-1);
+                    port.memory().ledger().addConnectionBytes(-bytes);
                 });
         this.throttle = new ReadThrottle(port.pauses(), unknown);
         channel.pipeline().addFirst(throttle);

@@ -64,12 +64,10 @@ public record ClientPortLimits(
     }
 
     /// Messages up to 2 MiB, a little more than etcd's 1.5 MiB, so that everything that etcd
-    /// accepts is accepted. Connections are limited by their part of the heap.
+    /// accepts is accepted.
     public static ClientPortLimits defaults() {
-        var heapBytes = Runtime.getRuntime().maxMemory();
-        var affordable = HeapPart.CONNECTIONS.bytes(heapBytes) / Ledger.CONNECTION_BYTES;
         return new ClientPortLimits(
-                (int) Math.min(CONNECTIONS_MAX, affordable),
+                affordableConnections(false),
                 1_000_000,
                 16 << 10,
                 2 << 20,
@@ -80,6 +78,12 @@ public record ClientPortLimits(
                         TimeUnit.SECONDS.toNanos(60),
                         TimeUnit.SECONDS.toNanos(5)),
                 KeepAlive.DEFAULT);
+    }
+
+    /// The default of [#connectionsMax]: as many as fit their part of the heap.
+    public static int affordableConnections(boolean hasTls) {
+        var bytes = HeapPart.CONNECTIONS.bytes(Runtime.getRuntime().maxMemory());
+        return (int) Math.min(CONNECTIONS_MAX, bytes / Ledger.connectionBytes(hasTls));
     }
 
     public ClientPortLimits withConnectionsMax(int connections) {

@@ -5,7 +5,7 @@ import io.balsa.server.service.memory.Classification.Reserve;
 
 import org.slf4j.LoggerFactory;
 
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// The memory of all clients of one member: one total, which is charged before memory is allocated.
 /// Thread-safe.
@@ -17,7 +17,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// Lease renewals have a total of their own, so that no other work can make a lease expire.
 public final class Ledger {
     /// The memory of an idle connection, and of the allowance that it has to itself.
-    public static final int CONNECTION_BYTES = 12 << 10;
+    private static final int CONNECTION_BYTES = 12 << 10;
+
+    /// What TLS adds to that: an engine, a session and the client's certificate, or a handshake.
+    private static final int TLS_BYTES = 12 << 10;
 
     // In addition to the memory for ordinary work.
     private static final int DECODED_PERCENT = 36;
@@ -26,7 +29,7 @@ public final class Ledger {
     private final Pool ordinary;
     private final Pool decoded;
     private final Pool renewals;
-    private final AtomicInteger connections = new AtomicInteger();
+    private final AtomicLong connectionBytes = new AtomicLong();
     private final RateLimitedLog refusals =
             RateLimitedLog.everyMinute(LoggerFactory.getLogger(Ledger.class));
 
@@ -74,14 +77,19 @@ public final class Ledger {
                 + renewals.shortages(account);
     }
 
-    /// Counts connections that have opened, or closed if `change` is negative.
-    public void addConnections(int change) {
-        connections.addAndGet(change);
+    /// The memory of one connection.
+    public static int connectionBytes(boolean hasTls) {
+        return CONNECTION_BYTES + (hasTls ? TLS_BYTES : 0);
+    }
+
+    /// Charges for a connection that has opened, or has closed if `change` is negative.
+    public void addConnectionBytes(int change) {
+        connectionBytes.addAndGet(change);
     }
 
     /// The bytes that open connections hold of [HeapPart#CONNECTIONS].
     public long connectionBytes() {
-        return (long) connections.get() * CONNECTION_BYTES;
+        return connectionBytes.get();
     }
 
     /// Logs a refusal, and returns the beginning of its error message.
