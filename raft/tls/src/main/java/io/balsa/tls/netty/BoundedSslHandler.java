@@ -34,8 +34,8 @@ final class BoundedSslHandler extends SslHandler {
     /// `status_request_v2`, `pre_shared_key` and `certificate_authorities`.
     private static final Set<Integer> LISTS = Set.of(0, 5, 16, 17, 41, 47);
 
-    /// After the handshake, only key updates and alerts carry no data.
-    private static final int IDLE_BYTES_MAX = 2 << 10;
+    /// After the handshake, only alerts carry no data, and key updates, which get a response.
+    private static final int IDLE_BYTES_MAX = 1 << 10;
 
     // RFC 8446 §4 and §5.1.
     private static final int HANDSHAKE = 22;
@@ -49,6 +49,9 @@ final class BoundedSslHandler extends SslHandler {
     private long handshakeBytes;
     private long reservedBytes;
     private List<Certificate> chain = List.of();
+    private boolean hasData;
+
+    /// Of the records without data, since the client last sent data and had read everything.
     private int idleBytes;
 
     BoundedSslHandler(SSLEngine engine, HandshakeMemory memory) {
@@ -80,16 +83,21 @@ final class BoundedSslHandler extends SslHandler {
         } else if (record.isReadable() && record.getByte(0) == HANDSHAKE) {
             throw reject(context, in, "it renegotiates");
         }
-        idleBytes += record.readableBytes();
+        var size = record.readableBytes();
+        hasData = false;
         super.decode(context, in, out);
         if (!context.channel().isOpen() || engine().isInboundDone()) {
             return;
         }
-        if (wasComplete && idleBytes > IDLE_BYTES_MAX) {
+        var unsent = context.channel().unsafe().outboundBuffer();
+        if (hasData && (unsent == null || unsent.totalPendingWriteBytes() == 0)) {
+            idleBytes = 0;
+        }
+        idleBytes += wasComplete && !hasData ? size : 0;
+        if (idleBytes > IDLE_BYTES_MAX) {
             throw reject(context, in, "it sends records without data");
         }
         if (!wasComplete) {
-            idleBytes = 0;
             var unusual = handshakeFuture().isDone() ? 0 : handshakeBytes - USUAL_BYTES;
             if (!reserve(unusual) || !reserveChain()) {
                 throw reject(
@@ -174,7 +182,7 @@ final class BoundedSslHandler extends SslHandler {
     private final class Data extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object data) {
-            idleBytes = 0;
+            hasData = true;
             context.fireChannelRead(data);
         }
     }

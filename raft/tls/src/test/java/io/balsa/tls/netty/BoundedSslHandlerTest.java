@@ -9,6 +9,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -115,6 +116,26 @@ class BoundedSslHandlerTest {
         assertThat(isOpen(server)).isTrue();
         for (var i = 0; i < 200 && isOpen(server); i++) {
             updateKeys(client);
+            exchange(client, server);
+        }
+
+        assertThat(isOpen(server)).isFalse();
+    }
+
+    @Test
+    void closesAConnectionThatUpdatesItsKeysAndReadsNoResponses() throws Exception {
+        var client = dial("TLSv1.3", authority);
+        var server = connect(client);
+        server.pipeline()
+                .addFirst(
+                        new ChannelOutboundHandlerAdapter() {
+                            @Override
+                            public void flush(ChannelHandlerContext context) {}
+                        });
+
+        for (var i = 0; i < 200 && isOpen(server); i++) {
+            updateKeys(client);
+            client.writeOutbound(Unpooled.wrappedBuffer(new byte[1]));
             exchange(client, server);
         }
 
