@@ -44,6 +44,8 @@ import io.netty.handler.codec.http2.Http2Settings;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -439,7 +441,26 @@ class Http2Test {
     }
 
     @Test
-    void aClientMayPingAtAnyInterval() throws Exception {
+    void aClientMayPingTwiceASecondAndAfterEveryResponse() throws Exception {
+        connect(PortFixture.echo(), MIB);
+        call(1, EchoService.FOREVER);
+
+        for (var i = 0; i < 200; i++) {
+            writer.writePing(context, false, i, context.newPromise());
+            if (i < 100) {
+                data(1, message(""), false);
+            } else {
+                channel.advanceTimeBy(500, MILLISECONDS);
+            }
+            deliver();
+            assertThat(channel.config().isAutoRead()).isTrue();
+        }
+
+        assertThat(channel.isOpen()).isTrue();
+    }
+
+    @Test
+    void slowsAFloodOfPings() throws Exception {
         connect(PortFixture.echo(), MIB);
 
         for (var i = 0; i < 100; i++) {
@@ -448,7 +469,28 @@ class Http2Test {
 
         assertThat(responses()).isEmpty();
         assertThat(channel.isOpen()).isTrue();
-        assertThat(channel.config().isAutoRead()).isTrue();
+        assertThat(channel.config().isAutoRead()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void chargesForAcknowledgementsThatTheClientDoesNotRead(boolean arePings) throws Exception {
+        ledger = new Ledger(4 * MIB);
+        connect(PortFixture.echo(), MIB);
+        var unread = readNothing();
+
+        for (var i = 0; i < 5_000 && channel.isOpen(); i++) {
+            if (arePings) {
+                writer.writePing(context, false, i, context.newPromise());
+            } else {
+                writer.writeSettings(context, new Http2Settings(), context.newPromise());
+            }
+            deliver();
+            channel.advanceTimeBy(1, SECONDS);
+        }
+
+        assertThat(channel.isOpen()).isFalse();
+        assertThat(unread).hasSizeBetween(100, 1_000);
     }
 
     @Test
@@ -502,19 +544,7 @@ class Http2Test {
     void disconnectsAClientThatReadsNoRejections() throws Exception {
         ledger = new Ledger(4 * MIB);
         connect(PortFixture.echo(), MIB);
-        var unread = new ArrayList<ChannelPromise>();
-        channel.pipeline()
-                .addFirst(
-                        new ChannelOutboundHandlerAdapter() {
-                            @Override
-                            public void write(
-                                    ChannelHandlerContext context,
-                                    Object bytes,
-                                    ChannelPromise written) {
-                                ((ByteBuf) bytes).release();
-                                unread.add(written);
-                            }
-                        });
+        var unread = readNothing();
 
         for (var stream = 1; stream < 8_000 && channel.isOpen(); stream += 2) {
             var headers = callHeaders(EchoService.ONCE).path("/" + "x".repeat(2_000));
@@ -537,6 +567,24 @@ class Http2Test {
 
         assertThat(responses())
                 .contains("1 status 400", "1 data END", "3 status 400", "5 status 200");
+    }
+
+    /// Returns the writes from now on, which never complete.
+    private List<ChannelPromise> readNothing() {
+        var unread = new ArrayList<ChannelPromise>();
+        channel.pipeline()
+                .addFirst(
+                        new ChannelOutboundHandlerAdapter() {
+                            @Override
+                            public void write(
+                                    ChannelHandlerContext context,
+                                    Object bytes,
+                                    ChannelPromise written) {
+                                ((ByteBuf) bytes).release();
+                                unread.add(written);
+                            }
+                        });
+        return unread;
     }
 
     private void connect(HttpHandler handler, int windowBytes) throws Exception {

@@ -45,7 +45,7 @@ import java.util.function.LongSupplier;
 
 /// One HTTP/2 connection. Netty parses its frames, and does HPACK, flow control and flood
 /// protection. This class passes each stream to its [Http2Exchange], and bounds what belongs to
-/// none: incomplete frames, unread headers, and frames that only cost time.
+/// none: incomplete frames, unread headers and acknowledgements, and frames that only cost time.
 ///
 /// One timer checks all streams, so the common request needs no timer of its own. Confined to the
 /// connection's event loop.
@@ -85,11 +85,12 @@ public final class Http2Handler extends Http2ConnectionHandler {
     private final ClientConnection client;
     private final ClientPortLimits limits;
     private final StreamLimit streams;
+    private final UnsentWrites writes = new UnsentWrites();
     private final Http2Connection.PropertyKey exchangeKey = connection().newKey();
 
     private @Nullable ChannelHandlerContext own;
     private Runnable onFull = () -> {};
-    private LongSupplier unsentHeaderBytes = () -> 0;
+    private LongSupplier unsentBytes = () -> 0;
 
     /// Disconnects the client unless it sends its settings, or later anything after a ping.
     private @Nullable Future<?> silenceTimer;
@@ -127,6 +128,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
         var silenceNanos = limits.keepAlive().intervalNanos();
         previous.channel().config().setWriteBufferWaterMark(WRITE_BYTES);
         pipeline.addAfter(previous.name(), null, handler);
+        pipeline.addAfter(previous.name(), null, handler.writes);
         pipeline.addAfter(
                 previous.name(), null, new IdleStateHandler(silenceNanos, 0, 0, NANOSECONDS));
         handler.onFull = onFull;
@@ -137,7 +139,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
             ChannelHandlerContext context, Function<Http2Output, Http2Exchange.Factory> exchanges) {
         own = context;
         var output = new Http2Output(this, context, streams);
-        unsentHeaderBytes = output::unsentHeaderBytes;
+        unsentBytes = () -> output.unsentHeaderBytes() + writes.bytes();
         decoder().frameListener(new Frames(exchanges.apply(output), output));
         connection()
                 .addListener(
@@ -177,6 +179,16 @@ public final class Http2Handler extends Http2ConnectionHandler {
     }
 
     @Override
+    public void channelRead(ChannelHandlerContext context, Object bytes) throws Exception {
+        writes.setDecoding(true);
+        try {
+            super.channelRead(context, bytes);
+        } finally {
+            writes.setDecoding(false);
+        }
+    }
+
+    @Override
     public void channelReadComplete(ChannelHandlerContext context) throws Exception {
         if (silenceTimer != null && hasSettings) {
             silenceTimer.cancel(false);
@@ -203,7 +215,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
     }
 
     private boolean holds(ByteBuf pinned) {
-        return client.holdInput(pinned.capacity() + unsentHeaderBytes.getAsLong());
+        return client.holdInput(pinned.capacity() + unsentBytes.getAsLong());
     }
 
     private void scheduleCheck(ChannelHandlerContext context) {
@@ -232,7 +244,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
             onError(context, true, failure);
         }
         reserve();
-        if (unsentHeaderBytes.getAsLong() > 0) {
+        if (unsentBytes.getAsLong() > 0) {
             scheduleCheck(context);
         }
     }
@@ -342,6 +354,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
         private final Http2Exchange.Factory exchanges;
         private final Http2Output output;
 
+        private long framesAtPing;
         private int lastStream;
         private int earlyResets;
         private int streamsPeak;
@@ -419,6 +432,13 @@ public final class Http2Handler extends Http2ConnectionHandler {
         @Override
         public void onSettingsAckRead(ChannelHandlerContext context) {
             streams.onAcknowledged();
+        }
+
+        /// gRPC clients measure the bandwidth with a ping whenever they receive data.
+        @Override
+        public void onPingRead(ChannelHandlerContext context, long data) {
+            client.throttle().penalize(output.frames() == framesAtPing ? 1 : 0);
+            framesAtPing = output.frames();
         }
 
         @Override

@@ -97,6 +97,7 @@ public final class Http2Output {
     private List<Frame> batched = new ArrayList<>();
 
     private long unsentHeaderBytes;
+    private long frames;
 
     Http2Output(
             Http2ConnectionHandler handler, ChannelHandlerContext context, StreamLimit streams) {
@@ -224,6 +225,7 @@ public final class Http2Output {
             drop(frame);
             return;
         }
+        frames++;
         stream.setProperty(respondedKey, true);
         if (frame.isLast()) {
             stream.setProperty(endedKey, true);
@@ -248,6 +250,11 @@ public final class Http2Output {
                         .addListener(_ -> onWritten(frame));
             }
         }
+    }
+
+    /// How many parts of responses have been written. Event loop only.
+    long frames() {
+        return frames;
     }
 
     /// Whether any frame of the stream has been written.
@@ -330,16 +337,16 @@ public final class Http2Output {
         if (batch == null) {
             return;
         }
-        var frames = batched;
+        var all = batched;
         var bytes = batch;
         batch = null;
         batched = new ArrayList<>();
         var written = context.write(bytes);
-        written.addListener(_ -> onWritten(frames, written));
+        written.addListener(_ -> onWritten(all, written));
     }
 
-    private void onWritten(List<Frame> frames, ChannelFuture written) {
-        for (var frame : frames) {
+    private void onWritten(List<Frame> all, ChannelFuture written) {
+        for (var frame : all) {
             onWritten(frame);
             if (frame.isLast()) {
                 handler.closeStreamLocal(frame.stream(), written);

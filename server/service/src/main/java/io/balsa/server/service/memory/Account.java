@@ -13,8 +13,8 @@ public enum Account {
     /// What has arrived of requests that wait for their memory, or for their service.
     INPUT(3),
 
-    /// What connections hold for no request: incomplete frames, and headers that clients have not
-    /// read.
+    /// What connections hold for no request: incomplete frames, and headers and acknowledgements
+    /// that clients have not read.
     BUFFERS(4),
 
     /// Calls that stay open, such as streams and lock waits.
