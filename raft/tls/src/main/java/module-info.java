@@ -3,7 +3,10 @@ module io.balsa.tls {
     requires static transitive org.jspecify;
     requires transitive io.netty.buffer;
     requires transitive io.netty.handler;
+    requires io.netty.codec;
     requires io.netty.codec.http2;
+    requires io.netty.common;
+    requires io.netty.transport;
     requires java.naming;
     requires org.bouncycastle.provider;
     requires org.slf4j;

@@ -300,7 +300,7 @@ public record ServerConfig(
     /// @param requests request size limits
     /// @param port limits of the client port, whose maximum message size is derived from `requests`
     /// @param watches limits on watches
-    /// @param store the storage quotas
+    /// @param quota its `bytes` are 0 for as many as fit the disk
     /// @param member queue limits, whose maximum command size is derived from `requests`
     public record Limits(
             KvLimits requests,
