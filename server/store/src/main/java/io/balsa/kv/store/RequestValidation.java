@@ -31,9 +31,6 @@ public record RequestValidation(KvLimits limits) {
     /// Why a command or its session is invalid, if it is.
     public Optional<Problem> problem(Operation command, @Nullable SessionSerial sessionSerial) {
         var problem = CommandRules.problem(command, limits.operationsMax());
-        if (problem == null && hasTooManyParts(command)) {
-            problem = Problem.TOO_MANY_OPERATIONS;
-        }
         if (problem == null && sessionSerial != null) {
             problem = CommandRules.problem(sessionSerial);
         }
@@ -46,18 +43,10 @@ public record RequestValidation(KvLimits limits) {
     /// Why a query or read-only transaction is invalid, if it is.
     public Optional<Problem> problem(Operation query) {
         var problem = CommandRules.problem(query, limits.operationsMax());
-        if (problem == null && hasTooManyParts(query)) {
-            problem = Problem.TOO_MANY_OPERATIONS;
-        }
         if (problem == null && sizeViolation(query).isPresent()) {
             problem = Problem.REQUEST_TOO_LARGE;
         }
         return Optional.ofNullable(problem);
-    }
-
-    /// Bounds the total size of nested transactions with many small branches.
-    private boolean hasTooManyParts(Operation operation) {
-        return CommandRules.parts(operation) > (long) Txn.DEPTH_MAX * limits.operationsMax();
     }
 
     /// Why a command is too large, if it is.

@@ -97,17 +97,17 @@ class RequestValidationTest {
     }
 
     @Test
-    void allNestedTransactionsCountTogether() {
+    void nestedTransactionsDoNotCountTogetherAsInEtcd() {
         List<Operation> reads = copies(64, RangeQuery.of(KeyRange.ALL));
         var inner = new Txn(List.of(), reads, reads);
 
         assertThat(
                         RequestValidation.DEFAULT.problem(
-                                new Txn(List.of(), copies(7, inner), List.of())))
+                                new Txn(List.of(), copies(64, inner), List.of())))
                 .isEmpty();
         assertThat(
                         RequestValidation.DEFAULT.problem(
-                                new Txn(List.of(), copies(8, inner), List.of())))
+                                new Txn(List.of(), copies(65, inner), List.of())))
                 .contains(Problem.TOO_MANY_OPERATIONS);
     }
 

@@ -11,23 +11,33 @@ import io.balsa.kv.store.model.RangeQuery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /// Finds conflicts in a branch of a transaction: keys that are put twice, or put and deleted.
 final class KeyConflicts {
     private final TreeSet<Bytes> puts = new TreeSet<>();
     private final List<KeyRange> deletes = new ArrayList<>();
 
+    /// A delete is compared with the puts that were added before it, so both orders are tried.
+    private final UnaryOperator<List<Operation>> order;
+
+    private KeyConflicts(UnaryOperator<List<Operation>> order) {
+        this.order = order;
+    }
+
     /// Whether any path through `branch` puts a key twice, or both puts and deletes it. Two deletes
     /// do not conflict, nor do the two branches of one transaction, since only one is executed.
     static boolean conflicts(List<Operation> branch) {
         var isTrivial =
                 branch.isEmpty() || (branch.size() == 1 && !(branch.getFirst() instanceof Txn));
-        return !isTrivial && !new KeyConflicts().addAll(branch);
+        return !isTrivial
+                && !(new KeyConflicts(same -> same).addAll(branch)
+                        && new KeyConflicts(List::reversed).addAll(branch));
     }
 
     /// Returns false if an operation conflicts.
     private boolean addAll(List<Operation> branch) {
-        for (var operation : branch) {
+        for (var operation : order.apply(branch)) {
             if (!add(operation)) {
                 return false;
             }
@@ -37,7 +47,7 @@ final class KeyConflicts {
 
     private boolean add(Operation operation) {
         return switch (operation) {
-            case Put put -> !deletes(put.key()) && puts.add(put.key());
+            case Put put -> puts.add(put.key());
             case DeleteRange delete -> !putsInto(delete.keys()) && deletes.add(delete.keys());
             case Txn txn -> addEither(txn);
             case RangeQuery _ -> true;
@@ -45,24 +55,20 @@ final class KeyConflicts {
     }
 
     private boolean addEither(Txn txn) {
-        var either = new KeyConflicts();
-        var or = new KeyConflicts();
+        var either = new KeyConflicts(order);
+        var or = new KeyConflicts(order);
         if (!either.addAll(txn.success()) || !or.addAll(txn.failure())) {
             return false;
         }
         either.puts.addAll(or.puts);
         either.deletes.addAll(or.deletes);
         if (either.deletes.stream().anyMatch(this::putsInto)
-                || either.puts.stream().anyMatch(key -> deletes(key) || puts.contains(key))) {
+                || either.puts.stream().anyMatch(puts::contains)) {
             return false;
         }
         puts.addAll(either.puts);
         deletes.addAll(either.deletes);
         return true;
-    }
-
-    private boolean deletes(Bytes key) {
-        return deletes.stream().anyMatch(range -> range.contains(key));
     }
 
     private boolean putsInto(KeyRange range) {
