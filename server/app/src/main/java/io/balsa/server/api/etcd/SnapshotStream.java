@@ -79,6 +79,12 @@ final class SnapshotStream extends OutputStream implements BackupRequests.Downlo
 
     @Override
     public void write(byte[] bytes, int offset, int count) throws IOException {
+        for (var sent = 0; sent < count; sent += PART_BYTES) {
+            sendPart(bytes, offset + sent, Math.min(PART_BYTES, count - sent));
+        }
+    }
+
+    private void sendPart(byte[] bytes, int offset, int count) throws IOException {
         awaitClient();
         leftBytes -= count;
         client.send(
