@@ -204,17 +204,12 @@ public final class Pipeline {
             AtomicReference<@Nullable MemoryBudget> memory) {
         try {
             if (message.isCheap()) {
-                prepay(call, message.decodedBytes(), memory);
-                return completedFuture(decode(decoder));
+                return completedFuture(decode(call, message, decoder, memory));
             }
         } catch (Postponed decoding) {
             return validateLater(call, message, decoder, memory, decoding);
         }
-        return call.compute(
-                        () -> {
-                            prepay(call, message.decodedBytes(), memory);
-                            return audit.describeAhead(decode(decoder));
-                        })
+        return call.compute(() -> audit.describeAhead(decode(call, message, decoder, memory)))
                 .thenApplyAsync(request -> request, call.executor())
                 .exceptionallyComposeAsync(
                         failure ->
@@ -240,18 +235,13 @@ public final class Pipeline {
                 .exceptionally(Request::invalid);
     }
 
-    /// @throws Postponed unless there is memory for the decoded request now
     private void prepay(Call call, long bytes, AtomicReference<@Nullable MemoryBudget> memory) {
         if (bytes > DECODED_BYTES_FREE && memory.get() == null) {
             memory.set(call.memory().budget(Account.DECODED));
         }
         var budget = memory.get();
         if (budget != null) {
-            var ledger = runtime.memory();
-            var paid =
-                    bytes > ledger.bytesMax()
-                            ? completedFuture(false)
-                            : budget.prepay(Math.min(bytes, ledger.decodedBytesMax()));
+            var paid = budget.prepay(Math.min(bytes, runtime.memory().decodedBytesMax()));
             if (!paid.getNow(false)) {
                 throw new Postponed(paid);
             }
@@ -264,7 +254,18 @@ public final class Pipeline {
                 runtime.memory().exceededBy("the decoded requests") + ": send less at once");
     }
 
-    private static <T> Request<T> decode(Decoder<T> decoder) {
+    /// @throws Postponed unless there is memory for the decoded request now
+    private <T> Request<T> decode(
+            Call call,
+            Message message,
+            Decoder<T> decoder,
+            AtomicReference<@Nullable MemoryBudget> memory) {
+        var bytes = message.decodedBytes();
+        if (bytes > runtime.memory().bytesMax()) {
+            var _ = runtime.memory().exceededBy("the fields of a single request");
+            return Request.invalid(RequestFailure.of(Problem.REQUEST_TOO_LARGE));
+        }
+        prepay(call, bytes, memory);
         try {
             return decoder.decode();
         } catch (Exception invalid) {
