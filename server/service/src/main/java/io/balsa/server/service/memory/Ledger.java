@@ -12,7 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 ///
 /// Owners share the total, and each [Account] in it, by the rule of [FairShare]. The connections of
 /// an owner share its part by the same rule. Untrusted owners cost an attacker nothing to create,
-/// so together they count as one, which gets at most a quarter.
+/// so together they count as one, which gets at most a quarter, and none of them gets more than
+/// half of that.
 ///
 /// Lease renewals have a total of their own, so that no other work can make a lease expire.
 public final class Ledger {

@@ -64,7 +64,7 @@ final class Pool {
         var known = owners.get(call);
         var owner = known == null ? null : known.get();
         if (owner == null) {
-            owner = new Holder(call, 1);
+            owner = new Holder(call, call.isTrusted() ? 1 : 2 * UNTRUSTED_DIVISOR);
             owners.remove(call);
             owners.put(call, new WeakReference<>(owner));
         }
