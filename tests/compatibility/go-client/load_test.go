@@ -134,7 +134,8 @@ func TestLoadOfManyKeys(t *testing.T) {
 // More calls at once than the smallest heap has memory for. etcd refuses more than 5,000 writes at once.
 func TestLoadOfLargeBursts(t *testing.T) {
 	for _, burst := range []struct{ connections, calls, bytes int }{
-		{1, 5_000, 100}, {50, 5_000, 100}, {1, 1_000, 100_000}, {20, 1_000, 100_000}, {1, 300, 1_000_000},
+		{1, 5_000, 100}, {50, 5_000, 100}, {200, 4_000, 5_000},
+		{1, 1_000, 100_000}, {20, 1_000, 100_000}, {1, 300, 1_000_000},
 	} {
 		t.Run(fmt.Sprint(burst), func(t *testing.T) {
 			var clients []*clientv3.Client

@@ -461,11 +461,10 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
         }
     }
 
-    /// Ends a call whose request is still arriving. If all that it lacks is memory, gRPC clients
-    /// send it again by themselves.
+    /// Ends a call whose request is still arriving. If all that it lacks is memory, its client can
+    /// send it again, as most do by themselves.
     private void refuse(Status reason) {
         if (reason.getCode() == Status.Code.RESOURCE_EXHAUSTED
-                && owner.isTrusted()
                 && !isClientStream()
                 && !hasEnded()
                 && output.postpone(stream)) {

@@ -1,5 +1,7 @@
 package io.balsa.server.net.grpc;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.balsa.server.net.large.GrpcEncoding;
 import io.grpc.Status;
 import io.grpc.StatusException;
@@ -19,8 +21,8 @@ import java.util.zip.GZIPInputStream;
 ///
 /// It copies each part at once, so it never pins a buffer that is larger than the part. A message
 /// takes memory as its bytes arrive, not when its length is announced. But once a trusted client
-/// has sent a good part of a message, it gets the memory for all of it, or waits until it can.
-/// Messages that each held a part while they waited would wait for each other.
+/// has sent a good part of a message, or memory is short, it gets the memory for all of it, or
+/// waits until it can. Messages that each held a part while they waited would wait for each other.
 final class GrpcDeframer {
     private static final int PREFIX_BYTES = GrpcEncoding.PREFIX_BYTES;
 
@@ -104,15 +106,17 @@ final class GrpcDeframer {
             throw tooLarge();
         }
         var count = (int) Math.min(part.readableBytes(), length - messageBytes);
-        if (onReserved != null
-                && messageBytes + count >= GOOD_PART_BYTES
-                && message.length < length) {
+        var needed = messageBytes + count;
+        var isLarge = onReserved != null && needed >= GOOD_PART_BYTES && message.length < length;
+        if (isLarge || !tryToGrow(needed, length)) {
+            if (onReserved == null) {
+                throw connection.requestsFull().asException();
+            }
             reserveWhole((int) length, onReserved);
         }
         if (isWaiting) {
             return null;
         }
-        message = grown(message, messageBytes + count, length);
         part.readBytes(message, messageBytes, count);
         messageBytes += count;
         return messageBytes == length ? complete() : null;
@@ -135,15 +139,21 @@ final class GrpcDeframer {
         }
     }
 
-    private byte[] grown(byte[] bytes, int needed, long bytesMax) throws StatusException {
+    private boolean tryToGrow(int needed, long length) {
+        var larger = grown(message, needed, length);
+        message = requireNonNullElse(larger, message);
+        return larger != null;
+    }
+
+    /// Null if there is no memory for it.
+    private byte @Nullable [] grown(byte[] bytes, int needed, long bytesMax) {
         if (needed <= bytes.length) {
             return bytes;
         }
         var capacity = (int) Math.min((long) GROWTH * needed, bytesMax);
-        if (!memory.request().add(capacity - bytes.length)) {
-            throw connection.requestsFull().asException();
-        }
-        return Arrays.copyOf(bytes, capacity);
+        return memory.request().add(capacity - bytes.length)
+                ? Arrays.copyOf(bytes, capacity)
+                : null;
     }
 
     private byte[] complete() throws StatusException {
@@ -181,6 +191,9 @@ final class GrpcDeframer {
                                 bytes,
                                 size + 1,
                                 Math.min(2L * size + PREFIX_BYTES, messageBytesMax + 1L));
+                if (bytes == null) {
+                    throw connection.requestsFull().asException();
+                }
             }
             return Arrays.copyOf(bytes, size);
         } catch (IOException broken) {

@@ -16,7 +16,7 @@ import java.util.function.IntConsumer;
 ///
 /// It is a *window* of calls that fits the connection's share of memory, plus the streams that stay
 /// open. So those never make a call wait. If other connections have taken the memory, the window
-/// closes. It then reopens for one call, and doubles while the connection uses little memory.
+/// closes. It then reopens for one call, and doubles while memory is ample.
 final class StreamLimit {
     /// Netty keeps all settings until the client acknowledges them.
     private static final int UNACKNOWLEDGED_MAX = 32;
@@ -88,7 +88,7 @@ final class StreamLimit {
 
     private void grow() {
         if (unacknowledged == 0) { // Otherwise the calls that were too many may still be arriving.
-            window = Math.clamp(client.usesLittle() ? 2L * window : window, 1, windowMax);
+            window = Math.clamp(client.hasAmpleMemory() ? 2L * window : window, 1, windowMax);
             announce();
         }
         if (window < windowMax && client.isOpen()) {

@@ -223,9 +223,9 @@ public final class ClientConnection {
         return Math.clamp(waitingBytesMax() / streamWindowBytes(), CALLS_MIN, Short.MAX_VALUE);
     }
 
-    /// Whether its calls use so little of its share that dozens of connections could do the same.
-    public boolean usesLittle() {
-        return owner.couldHoldTimes(32);
+    /// See [Payer#hasAmpleMemory].
+    public boolean hasAmpleMemory() {
+        return owner.hasAmpleMemory();
     }
 
     /// Less than the share of a sole connection in [Account#INPUT].

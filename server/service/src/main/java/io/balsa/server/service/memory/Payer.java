@@ -29,9 +29,9 @@ public final class Payer {
         return classification.isTrusted();
     }
 
-    /// Whether it would get `factor` times the memory that its requests hold, in addition.
-    public boolean couldHoldTimes(int factor) {
-        return pool.couldHoldTimes(budget(Account.REQUESTS), factor);
+    /// Whether its owner's requests take less than a quarter of their share.
+    public boolean hasAmpleMemory() {
+        return pool.isAmple(budget(Account.REQUESTS));
     }
 
     /// A new budget for one call.

@@ -106,9 +106,12 @@ final class Pool {
         return pool.fits(new MemoryBudget(pool, budget.account, holders), bytes, false);
     }
 
-    synchronized boolean couldHoldTimes(MemoryBudget budget, int factor) {
-        var held = budget.holders.getLast().balance[budget.account.ordinal()];
-        return fits(budget, factor * held, false);
+    /// Whether the owner of a budget holds less than a quarter of its share of that account.
+    synchronized boolean isAmple(MemoryBudget budget) {
+        var column = budget.account.ordinal();
+        var owner = budget.holders.subList(0, budget.holders.size() - 1);
+        var more = 3 * owner.getLast().balance[column];
+        return fits(owner, column, budget.account.bytesMax(bytesMax), more, true);
     }
 
     synchronized void cancelWait(Object waiter) {
