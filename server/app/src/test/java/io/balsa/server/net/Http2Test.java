@@ -360,8 +360,9 @@ class Http2Test {
         assertThat(frames).hasSize(31);
     }
 
-    @Test
-    void aCallInTheAllowanceOfItsConnectionCanWaitForALargeMessage() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {5_000, 100_000})
+    void aCallInTheAllowanceOfItsConnectionCanWaitForItsMessage(int bytes) throws Exception {
         ledger = new Ledger(2 * MIB);
         var owner = new Classification("", true, Reserve.NONE);
         var taken = new ArrayList<Reservation>();
@@ -374,12 +375,12 @@ class Http2Test {
         connect(PortFixture.echo(), MIB);
 
         call(1, EchoService.ONCE);
-        data(1, Arrays.copyOf(message("x".repeat(100_000)), 10_000), false);
+        data(1, Arrays.copyOf(message("x".repeat(bytes)), Math.min(bytes, 10_000)), false);
         assertThat(responses()).isEmpty();
 
         taken.forEach(Reservation::end);
         assertThat(responses()).isEmpty();
-        assertThat(ledger.used(Account.REQUESTS)).isEqualTo(100_000);
+        assertThat(ledger.used(Account.REQUESTS)).isEqualTo(bytes);
     }
 
     @Test

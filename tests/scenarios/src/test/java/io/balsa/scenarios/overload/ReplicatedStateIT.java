@@ -24,6 +24,7 @@ import io.balsa.wire.etcd.KVGrpc.KVBlockingStub;
 import io.balsa.wire.etcd.LeaseGrantRequest;
 import io.balsa.wire.etcd.LeaseGrpc;
 import io.balsa.wire.etcd.LeaseRevokeRequest;
+import io.balsa.wire.etcd.RequestOp;
 import io.balsa.wire.etcd.TxnRequest;
 import io.balsa.wire.etcd.WatchCreateRequest;
 import io.balsa.wire.etcd.WatchGrpc;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.Future;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -142,6 +144,27 @@ class ReplicatedStateIT {
         restart();
         put(0, 1, 10);
         assertThat(member.terminate()).isZero();
+    }
+
+    @Test
+    void aTransactionMayBeAsWideAsInEtcdIfItsFieldsFitTheHeap() throws Exception {
+        var delete = DeleteRangeRequest.newBuilder().setKey(FROM);
+        assertThat(kv.txn(wide(delete)).getResponsesCount()).isEqualTo(24);
+
+        assertThatThrownBy(() -> kv.txn(wide(delete.setRangeEnd(END).setPrevKv(true))))
+                .hasMessage("INVALID_ARGUMENT: etcdserver: request is too large");
+
+        restart();
+        put(0, 1, 10);
+    }
+
+    private static TxnRequest wide(DeleteRangeRequest.Builder delete) {
+        var operation = RequestOp.newBuilder().setRequestDeleteRange(delete).build();
+        for (var width : List.of(32, 32, 24)) {
+            var txn = TxnRequest.newBuilder().addAllSuccess(Collections.nCopies(width, operation));
+            operation = RequestOp.newBuilder().setRequestTxn(txn).build();
+        }
+        return operation.getRequestTxn();
     }
 
     private static void fill(IntConsumer request) {

@@ -81,6 +81,15 @@ class LedgerTest {
     }
 
     @Test
+    void oneUntrustedOwnerLeavesHalfOfThatToTheOthers() {
+        for (var connection = 0; connection < 50; connection++) {
+            fill(budget(RESPONSES, "greedy", false, connection));
+        }
+
+        assertThat(budget(RESPONSES, "other", false, 0).reservation().add(BYTES / 20)).isTrue();
+    }
+
+    @Test
     void waitsAreServedInOrderAsMemoryIsReleased() {
         var first = reservation(REQUESTS, "a");
         var second = reservation(REQUESTS, "a");

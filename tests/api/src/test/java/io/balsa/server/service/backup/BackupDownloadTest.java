@@ -96,6 +96,24 @@ class BackupDownloadTest {
     }
 
     @Test
+    void aLargeRowIsSentInSmallParts() {
+        var value = ByteString.copyFrom(new byte[1_000_000]);
+        var _ =
+                kv.put(
+                        PutRequest.newBuilder()
+                                .setKey(value.substring(0, 1))
+                                .setValue(value)
+                                .build());
+        var reader = download();
+
+        SnapshotResponse part;
+        do {
+            part = reader.next();
+            assertThat(part.getBlob().size()).isLessThanOrEqualTo(64 << 10);
+        } while (part.getRemainingBytes() > 0);
+    }
+
+    @Test
     void aClientThatStopsReadingIsCutOff() {
         fillWith("a");
         var reader = download();
