@@ -183,7 +183,7 @@ public final class ReplicatedStore {
             CallerContext caller,
             Applied<LazyResult> applied,
             CompletableFuture<StoreResult> response) {
-        if (applied.result() instanceof KvResult ready) {
+        if (applied.result() instanceof KvResult ready && !StoreResult.isLarge(ready)) {
             complete(response, applied.id(), ready);
             return;
         }
@@ -234,7 +234,7 @@ public final class ReplicatedStore {
                                 caller,
                                 () -> readOnce(reader, forClient(consistency), requestOptions)),
                 (outcome, response) -> {
-                    if (outcome instanceof KvResult ready) {
+                    if (outcome instanceof KvResult ready && !StoreResult.isLarge(ready)) {
                         store.counters().addRead(query, ready);
                         complete(response, now(), ready);
                     } else {

@@ -60,7 +60,7 @@ public record StoreResult(EntryId at, KvResult result, @Nullable Pin pin) {
         return isLarge(result);
     }
 
-    private static boolean isLarge(KvResult result) {
+    static boolean isLarge(KvResult result) {
         return cost(result) > ValueLoading.LOADED_BYTES_MAX && ValueLoading.count(result) > 1;
     }
 

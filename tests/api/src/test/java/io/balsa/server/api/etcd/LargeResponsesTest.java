@@ -213,6 +213,23 @@ class LargeResponsesTest {
         assertSame(keyValues.subList(70, keyValues.size()), stored);
     }
 
+    /// The pin also tells when the client is alone in holding the keys, and must pay for them.
+    @Test
+    void aResponseThatIsLargeByItsKeysAloneHasAPin() {
+        var _ = kv.deleteRange(DELETE_ALL);
+        for (var i = 0; i < 10; i++) {
+            kv.put(
+                    PutRequest.newBuilder()
+                            .setKey(key(i).concat(copyFromUtf8("x".repeat(400_000))))
+                            .build());
+        }
+
+        var range = unreadRange();
+
+        assertThat(pins()).isPositive();
+        assertThat(range.next().getKvsCount()).isEqualTo(10);
+    }
+
     @Test
     void aSlowClientGetsValuesThatWereCompactedMeanwhile() {
         var range = unreadRange();
