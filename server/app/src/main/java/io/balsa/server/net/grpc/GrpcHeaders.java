@@ -72,15 +72,15 @@ public final class GrpcHeaders {
                     .withDescription("more than " + HEADERS_MAX + " headers")
                     .asException();
         }
-        var pairs = new ArrayList<byte[]>();
+        var namesAndValues = new ArrayList<byte[]>();
         for (var header : request) {
             var name = AsciiString.of(header.getKey());
             if (!isReserved(name) && isValid(name)) {
-                pairs.add(name.toByteArray());
-                pairs.add(value(name, AsciiString.of(header.getValue()).toByteArray()));
+                namesAndValues.add(name.toByteArray());
+                namesAndValues.add(value(name, AsciiString.of(header.getValue()).toByteArray()));
             }
         }
-        return InternalMetadata.newMetadata(pairs.toArray(byte[][]::new));
+        return InternalMetadata.newMetadata(namesAndValues.toArray(byte[][]::new));
     }
 
     private static boolean isReserved(AsciiString name) {

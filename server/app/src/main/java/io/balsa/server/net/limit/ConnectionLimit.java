@@ -17,8 +17,8 @@ import java.util.TreeSet;
 
 /// Limits the number of connections, so that no client can lock others out. Thread-safe.
 ///
-/// As in a [io.balsa.server.service.admission.FairQueue], the newcomer is admitted, and whoever has
-/// the most yields: an owner its newest connection, an address without a trusted request its
+/// As in a [io.balsa.server.service.admission.FairQueue], the newcomer is admitted, and the client
+/// with the most yields: an owner its newest connection, an address without a trusted request its
 /// oldest. Such addresses yield first, as long as they have an eighth of the limit together. So
 /// they take no more than that from the owners, and a new client has time for its first request
 /// even during a flood from its own address.

@@ -16,7 +16,8 @@ import java.util.function.LongSupplier;
 /// Keeps one user from exhausting the leases that users may have. Thread-safe.
 ///
 /// A user gets a [FairShare] of it. The store does not record who granted a lease, so each member
-/// counts the leases granted through it since startup, and takes all others for somebody else's.
+/// counts the leases granted through it since startup, and takes all others for those of other
+/// users.
 final class LeaseQuota {
     private static final int SWEEP_SIZE_MIN = 64;
     private static final long SWEEP_NANOS = SECONDS.toNanos(1);

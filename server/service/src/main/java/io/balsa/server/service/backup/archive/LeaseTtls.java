@@ -28,7 +28,7 @@ public final class LeaseTtls extends AbstractMap<Long, Long> {
         this.ttlMillis = ttlMillis;
     }
 
-    /// @param leases ordered by id
+    /// The TTLs of leases that are ordered by id.
     public static LeaseTtls of(List<Lease> leases) {
         return new LeaseTtls(
                 leases.stream().mapToLong(Lease::id).toArray(),
