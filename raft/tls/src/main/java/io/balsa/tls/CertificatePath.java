@@ -53,20 +53,19 @@ final class CertificatePath {
     }
 
     /// @param presented the certificate, followed by intermediate CAs in any order
+    /// @return the certificates of the path, without the trusted one that issued the last
     /// @throws CertificateException if there is no valid path
-    static void verify(
+    static List<X509Certificate> verify(
             List<X509Certificate> trusted, List<X509Certificate> presented, Purpose purpose)
             throws CertificateException {
         var search = new CertificatePath(trusted, presented, purpose);
         var leaf = presented.get(0);
         search.checkAlone(leaf);
-        if (!trusted.contains(leaf)) {
-            search.complete(List.of(leaf));
-        }
+        return trusted.contains(leaf) ? List.of(leaf) : search.complete(List.of(leaf));
     }
 
-    /// Returns if `path`, which begins with the leaf, can be continued to a trusted certificate.
-    private void complete(List<X509Certificate> path) throws CertificateException {
+    /// Continues `path`, which begins with the leaf, up to a trusted certificate.
+    private List<X509Certificate> complete(List<X509Certificate> path) throws CertificateException {
         var last = path.get(path.size() - 1);
         var failure = untrusted();
         var issuers =
@@ -85,13 +84,13 @@ final class CertificatePath {
                 if (trusted.contains(issuer)) {
                     checkIssuer(issuer, path);
                     checkPolicies(issuer, path);
-                } else {
-                    var longer = new ArrayList<>(path);
-                    longer.add(issuer);
-                    complete(longer);
-                    checkIssuer(issuer, path);
+                    return path;
                 }
-                return;
+                var longer = new ArrayList<>(path);
+                longer.add(issuer);
+                var whole = complete(longer);
+                checkIssuer(issuer, path);
+                return whole;
             } catch (RejectedCertificateException rejected) {
                 failure = rejected;
             } catch (GeneralSecurityException | IOException notItsIssuer) {

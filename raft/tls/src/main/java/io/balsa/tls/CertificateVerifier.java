@@ -9,7 +9,9 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.HashSet;
 import java.util.List;
+import java.util.stream.Stream;
 
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -92,7 +94,9 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String keyExchange, SSLEngine engine)
             throws CertificateException {
-        check(chain, Purpose.CLIENT);
+        var verified = new HashSet<>(check(chain, Purpose.CLIENT));
+        Stream.of(chain).filter(trusted::contains).forEach(verified::add);
+        engine.getHandshakeSession().putValue(Credentials.VERIFIED_CERTIFICATES, verified);
     }
 
     @Override
@@ -138,13 +142,19 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
         }
     }
 
-    private void check(X509Certificate[] chain, Purpose purpose) throws CertificateException {
-        CertificatePath.verify(trusted, List.of(chain), purpose);
+    /// Returns the verified path.
+    private List<X509Certificate> check(X509Certificate[] chain, Purpose purpose)
+            throws CertificateException {
+        var path = CertificatePath.verify(trusted, List.of(chain), purpose);
         revocations.check(chain);
-        if (allowed.equals(AllowedNames.ANY)) {
-            return;
+        if (!allowed.equals(AllowedNames.ANY)) {
+            checkNames(chain[0]);
         }
-        var names = CertificateNames.of(chain[0]);
+        return path;
+    }
+
+    private void checkNames(X509Certificate leaf) throws CertificateException {
+        var names = CertificateNames.of(leaf);
         // Implementations disagree on which of several common names counts.
         var common = names.commonNames();
         if (!allowed.commonNames().isEmpty()

@@ -31,6 +31,10 @@ public final class Credentials implements AutoCloseable {
     /// How often the files are polled. A change takes effect within two polls.
     public static final Duration RELOAD_INTERVAL = Duration.ofSeconds(2);
 
+    /// The name of a value in a server's TLS session: the set of the client's certificates that a
+    /// trusted CA vouches for. Anybody can append others.
+    public static final String VERIFIED_CERTIFICATES = "io.balsa.tls.verified";
+
     private static final Logger LOG = LoggerFactory.getLogger(Credentials.class);
 
     private final String name;

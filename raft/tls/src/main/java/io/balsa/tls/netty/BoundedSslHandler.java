@@ -2,6 +2,7 @@ package io.balsa.tls.netty;
 
 import static java.util.Objects.requireNonNullElseGet;
 
+import io.balsa.tls.Credentials;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -11,6 +12,7 @@ import java.security.cert.Certificate;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -23,7 +25,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 /// the [HandshakeMemory] of its port, or the connection is closed. As in Go, a client may not
 /// renegotiate.
 final class BoundedSslHandler extends SslHandler {
-    private static final int USUAL_BYTES = 24 << 10;
+    private static final int USUAL_BYTES = 32 << 10;
 
     /// Bytes of memory per byte of a ClientHello, and of any other message that is being assembled.
     private static final int HELLO_FACTOR = 8;
@@ -157,15 +159,21 @@ final class BoundedSslHandler extends SslHandler {
         return isReserved;
     }
 
-    /// A CA has signed the first certificate, but anybody can append others to it.
+    /// Only a CA decides what its certificates contain, so those cost nothing.
     private boolean reserveChain() {
         var session = requireNonNullElseGet(engine().getHandshakeSession(), engine()::getSession);
         if (!chain.isEmpty()) {
             return true;
         }
         try {
-            var all = List.of(session.getPeerCertificates());
-            chain = all.subList(1, all.size());
+            var verified =
+                    session.getValue(Credentials.VERIFIED_CERTIFICATES) instanceof Set<?> all
+                            ? all
+                            : Set.of();
+            chain =
+                    Stream.of(session.getPeerCertificates())
+                            .filter(each -> !verified.contains(each))
+                            .toList();
             return memory.add(chain);
         } catch (SSLPeerUnverifiedException none) {
             return true;

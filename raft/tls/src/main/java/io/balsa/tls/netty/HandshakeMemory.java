@@ -5,8 +5,8 @@ import java.security.cert.CertificateEncodingException;
 import java.util.IdentityHashMap;
 import java.util.List;
 
-/// The memory of one port for unusual handshakes, and for the certificates that follow a client's
-/// own. The JDK shares a certificate that many clients send, so it counts once. Thread-safe.
+/// The memory of one port for unusual handshakes, and for certificates that no trusted CA vouches
+/// for. The JDK shares a certificate that many clients send, so it counts once. Thread-safe.
 final class HandshakeMemory {
     /// Bytes of memory per byte of the densest message or certificate.
     static final int FACTOR = 40;

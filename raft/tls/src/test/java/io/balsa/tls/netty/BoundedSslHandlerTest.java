@@ -37,7 +37,9 @@ class BoundedSslHandlerTest {
     /// Each takes more than half a mebibyte.
     private static final int UNUSUAL_MAX = 4;
 
-    private final HandshakeMemory memory = new HandshakeMemory(UNUSUAL_MAX * (512 << 10));
+    private static final int BYTES = UNUSUAL_MAX * (512 << 10);
+
+    private final HandshakeMemory memory = new HandshakeMemory(BYTES);
     private final List<EmbeddedChannel> channels = new ArrayList<>();
     private X509Bundle authority;
     private X509Bundle own;
@@ -81,6 +83,24 @@ class BoundedSslHandlerTest {
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
     void closesConnectionsThatEachAppendAnotherLargeCertificate(String version) throws Exception {
         assertIsBounded(() -> connect(dial(version, large())));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+    void aChainThatACaVouchesForNeedsNoneOfTheMemory(String version) throws Exception {
+        var intermediate =
+                new CertificateBuilder()
+                        .subject("CN=intermediate")
+                        .addSanDnsName("a".repeat(6_000))
+                        .setIsCertificateAuthority(true)
+                        .buildIssuedBy(authority);
+        own = new CertificateBuilder().subject("CN=b").buildIssuedBy(intermediate);
+        assertThat(memory.add(BYTES)).isTrue();
+
+        var server = connect(dial(version, intermediate, authority));
+
+        assertThat(server.pipeline().get(SslHandler.class).handshakeFuture().isSuccess()).isTrue();
+        assertThat(isOpen(server)).isTrue();
     }
 
     @Test
