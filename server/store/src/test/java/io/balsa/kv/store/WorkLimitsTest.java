@@ -214,6 +214,33 @@ class WorkLimitsTest {
                 .isInstanceOf(TxnResult.class);
     }
 
+    /// Otherwise a transaction could read the whole disk thousands of times.
+    @Test
+    void sortingByValueCostsWhatItReads() {
+        var large = KeyRange.prefix(Bytes.of("sorted/"));
+        for (var i = 0; i < 10; i++) {
+            apply(
+                    new Put(Bytes.of("sorted/" + i), Bytes.owning(new byte[1 << 20]), false),
+                    WorkLimits.DEFAULT);
+        }
+        var sorted = RangeQuery.of(large).sorted(SortBy.VALUE, Order.ASCENDING).limited(1);
+        var limits = new WorkLimits(1_000);
+        var rejected = new Rejected(store.revision(), Problem.TOO_MANY_KEYS);
+
+        assertThat(store.read(new Txn(List.of(), List.of(sorted), List.of()), limits).result())
+                .isInstanceOf(TxnResult.class);
+        assertThat(
+                        store.read(
+                                        new Txn(
+                                                List.of(),
+                                                Collections.nCopies(20, sorted),
+                                                List.of()),
+                                        limits)
+                                .result())
+                .isEqualTo(rejected);
+        assertThat(apply(txn(sorted, 1), limits)).isEqualTo(rejected);
+    }
+
     /// Otherwise its cost would be unbounded.
     @Test
     void aTransactionWithoutLimitsIsMalformed() {

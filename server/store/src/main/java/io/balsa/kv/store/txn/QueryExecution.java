@@ -1,5 +1,6 @@
 package io.balsa.kv.store.txn;
 
+import io.balsa.kv.store.index.OrderedKeyValues;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.KeyRange;
@@ -36,15 +37,21 @@ public final class QueryExecution {
         this.budget = budget;
     }
 
-    /// A range has no limit. So a transaction may visit every key once, in addition to its limit.
+    /// A range has no limit. So a transaction may read the whole store once, in addition to its
+    /// limit.
     public static KvResult run(Operation query, ReadView view, WorkLimits limits) {
         var budget =
                 query instanceof Txn
-                        ? WorkBudget.of(limits, view.latest().count(KeyRange.ALL))
+                        ? WorkBudget.of(limits, costOfAll(view.latest()))
                         : WorkBudget.unlimited();
         var result = new QueryExecution(view, budget).run(query);
         var problem = budget.problem();
         return problem == null ? result : new Rejected(view.revision(), problem);
+    }
+
+    private static long costOfAll(OrderedKeyValues keyValues) {
+        return keyValues.count(KeyRange.ALL)
+                + keyValues.bytes(KeyRange.ALL) / ChosenBranch.READ_BYTES;
     }
 
     /// The latest changes of a key; see `KvStore.history`.

@@ -72,7 +72,18 @@ final class RangeExecution {
         if (query.projection() == Projection.COUNT && keyValues instanceof HistoricalKeyValues) {
             var _ = keyValues.count(query.keys()); // Charges the budget for each key read.
         }
-        budget.chargeKeys(keys);
+        if (budget.chargeKeys(keys)) {
+            chargeForSorting(keyValues, query, budget);
+        }
+    }
+
+    /// Sorting by value reads the values. Returns false if `budget` is exhausted.
+    private static boolean chargeForSorting(
+            OrderedKeyValues keyValues, RangeQuery query, WorkBudget budget) {
+        return query.sort().by() != SortBy.VALUE
+                || !sortsBytes(query)
+                || query.projection() == Projection.COUNT
+                || budget.chargeKeys(keyValues.bytes(query.keys()) / ChosenBranch.READ_BYTES);
     }
 
     /// Executes the query. The result is undefined if `budget` is exhausted.
@@ -82,6 +93,9 @@ final class RangeExecution {
             var count = keyValues.count(query.keys());
             budget.chargeKeys(1);
             return new RangeResult(revision, List.of(), false, count);
+        }
+        if (!chargeForSorting(keyValues, query, budget)) {
+            return new RangeResult(revision, List.of(), false, 0);
         }
         var limit = query.limit() > 0 ? query.limit() : Long.MAX_VALUE;
         var found =
