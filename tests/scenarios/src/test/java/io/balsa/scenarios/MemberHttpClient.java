@@ -98,6 +98,11 @@ public final class MemberHttpClient {
         return send(request(path));
     }
 
+    /// As the user that has this token.
+    public Response get(String path, String token) throws InterruptedException {
+        return send(request(path).header("Authorization", token));
+    }
+
     public Response post(String path, String body) throws InterruptedException {
         return send(request(path).POST(BodyPublishers.ofString(body)));
     }

@@ -109,6 +109,7 @@ class EveryLimitIT {
 
     private final List<String> violations = new ArrayList<>();
     private List<String> tokens;
+    private String rootToken;
     private Channel root;
     private long idleBytes;
 
@@ -145,7 +146,8 @@ class EveryLimitIT {
             member.start();
         }
         cluster.awaitLeader();
-        root = as(target, logIn(target, "root"));
+        rootToken = logIn(target, "root");
+        root = as(target, rootToken);
         cleanUp("k", "m");
         for (var member : cluster.members()) {
             cluster.await("the state is freed", () -> metric(member, "state") < 1 << 20);
@@ -185,7 +187,8 @@ class EveryLimitIT {
                 grant(Permission.Type.READWRITE, copyFromUtf8("x"), copyFromUtf8("y")));
         auth.authEnable(AuthEnableRequest.getDefaultInstance());
         tokens = List.of("", logIn(target, "user"));
-        root = as(target, logIn(target, "root"));
+        rootToken = logIn(target, "root");
+        root = as(target, rootToken);
         LeaseGrpc.newBlockingStub(root)
                 .leaseGrant(LeaseGrantRequest.newBuilder().setID(1).setTTL(3_600).build());
         idleBytes = liveBytes(histogram(target));
@@ -326,14 +329,15 @@ class EveryLimitIT {
         return total - (blocks.find() ? Long.parseLong(blocks.group(1)) * 1_056 : 0);
     }
 
-    /// The bytes in use of the parts of the heap that match a regular expression.
+    /// The bytes in use of the parts of the heap that match a regular expression. The anonymous
+    /// attacks come from this address, and use up its share.
     private long metric(MemberProcess member, String parts) throws Exception {
         var metrics =
                 Polling.until(
                         "the metrics",
                         () -> {
                             member.requireRunning();
-                            return Optional.of(member.http().get("/metrics"))
+                            return Optional.of(member.http().get("/metrics", rootToken))
                                     .filter(Response::isOk);
                         });
         return (long)
