@@ -12,7 +12,9 @@ import java.util.Objects;
 /// @param ttlMillis of each lease that is new or has changed; 0 if it is revoked, but has keys left
 /// @param isComplete whether `ttlMillis` has all leases, and any others have ended
 public record LeaseChanges(Map<Long, Long> ttlMillis, List<Long> ended, boolean isComplete) {
-    /// @param before null if they are unknown
+    /// The changes between two states.
+    ///
+    /// @param before null if it is unknown
     public static LeaseChanges between(@Nullable LeaseTtls before, LeaseTtls after) {
         if (before == null) {
             return new LeaseChanges(after, List.of(), true);
