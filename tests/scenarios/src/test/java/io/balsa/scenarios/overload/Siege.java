@@ -96,6 +96,8 @@ final class Siege implements AutoCloseable {
         if (!schema.isClientStreaming()) {
             call.halfClose();
         }
+        // A channel that is shut down would still start the calls that wait for a stream.
+        connections.addFirst(() -> call.cancel("the attack is over", null));
         return outcome.thenAccept(this::count);
     }
 
