@@ -18,7 +18,7 @@ class RequestTimeoutsTest {
         var timeouts =
                 new RequestTimeouts(
                         new FutureCompleter(new CounterRecorder(), new ThreadRuntime("test")));
-        add(timeouts, 1);
+        var _ = add(timeouts, 1);
 
         var result = new WeakReference<>(complete(add(timeouts, 2)));
 
