@@ -117,7 +117,7 @@ class TransferTest {
                 sent -> sent.to().equals(follower.id) || sent.from().equals(follower.id) ? 0 : 1;
     }
 
-    private enum Fault {
+    enum Fault {
         LOST,
         DUPLICATED,
         LATE,
