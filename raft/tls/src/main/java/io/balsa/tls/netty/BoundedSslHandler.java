@@ -180,6 +180,7 @@ final class BoundedSslHandler extends SslHandler {
         }
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing is left to do if closing fails.
     private static SSLException reject(ChannelHandlerContext context, ByteBuf in, String why) {
         in.skipBytes(in.readableBytes());
         context.executor().execute(context::close); // Without waiting for the client to read.

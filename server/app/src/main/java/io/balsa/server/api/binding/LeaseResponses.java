@@ -13,12 +13,14 @@ import io.balsa.server.net.large.LazyMessage;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.lease.Leases.Found;
 import io.balsa.server.service.lease.Leases.Status;
+import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.store.StoreResult;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -31,39 +33,34 @@ public record LeaseResponses<A>(
         BiFunction<A, List<KeyValue>, LazyMessage> large) {
 
     public Request<Response<A>> status(Leases leases, long id, boolean withKeys) {
-        var first = leases.status(id, withKeys);
+        Request<Found<@Nullable Status>> first = leases.status(id, withKeys);
+        var keys = leases.keys(id);
         return first.withAction(call ->
                 first.action()
                         .execute(call)
-                        .thenCompose(found -> {
-                            var lease = found.value();
-                            if (lease == null || lease.isSmall()) {
-                                return completedFuture(new Response.Whole<>(whole.apply(found)));
-                            }
-                            var head =
-                                    new Found<>(
-                                            found.term(),
-                                            found.revision(),
-                                            lease.withKeys(List.of()));
-                            return call.run(
-                                    Response.to(
-                                            leases.keys(id),
-                                            all ->
-                                                    response(
-                                                            head,
-                                                            keys(all).stream()
-                                                                    .map(KeyValue::key)
-                                                                    .toList()),
-                                            all ->
-                                                    large.apply(
-                                                            response(head, List.of()), keys(all))));
-                        }));
+                        .thenCompose(
+                                (Found<@Nullable Status> found) -> respond(call, found, keys)));
     }
 
-    private A response(Found<Status> head, List<Bytes> keys) {
-        return whole.apply(
-                new Found<@Nullable Status>(
-                        head.term(), head.revision(), head.value().withKeys(keys)));
+    private CompletableFuture<Response<A>> respond(
+            Call call, Found<@Nullable Status> found, Request<StoreResult> keys) {
+        var lease = found.value();
+        if (lease == null || lease.isSmall()) {
+            return completedFuture(new Response.Whole<>(whole.apply(found)));
+        }
+        return call.run(all(keys, found.term(), found.revision(), lease.withKeys(List.of())));
+    }
+
+    private Request<Response<A>> all(
+            Request<StoreResult> read, long term, long revision, Status lease) {
+        Function<List<Bytes>, A> response =
+                keys ->
+                        whole.apply(
+                                new Found<@Nullable Status>(term, revision, lease.withKeys(keys)));
+        return Response.to(
+                read,
+                all -> response.apply(keys(all).stream().map(KeyValue::key).toList()),
+                all -> large.apply(response.apply(List.of()), keys(all)));
     }
 
     private static List<KeyValue> keys(StoreResult all) {
