@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.raft.core.Ballot;
 import io.balsa.raft.log.LogWrite;
 import io.balsa.server.service.membership.ForcedMembership;
@@ -93,7 +95,7 @@ class ForcedClusterTest {
     @Test
     void takesEffectAgainOnlyAfterAStartWithoutTheSetting() {
         var member = members.alone();
-        var first = member.identity().cluster();
+        var first = requireNonNull(member.identity()).cluster();
         var second = clusterAfterForcing(member);
         assertThat(second).isNotEqualTo(first);
         assertThat(second >> Integer.SIZE).as("its name").isEqualTo(first >> Integer.SIZE);
@@ -107,7 +109,7 @@ class ForcedClusterTest {
     @Test
     void isHarmlessOnAMemberThatHadItFromTheStart() {
         var member = members.alone(Map.of("cluster.force_new", "true"));
-        var first = member.identity().cluster();
+        var first = requireNonNull(member.identity()).cluster();
 
         assertThat(clusterAfterForcing(member)).isEqualTo(first);
     }
@@ -116,7 +118,7 @@ class ForcedClusterTest {
         members.stop(member);
         member.forceNewCluster();
         members.awaitLeader(member);
-        return member.identity().cluster();
+        return requireNonNull(member.identity()).cluster();
     }
 
     @Test

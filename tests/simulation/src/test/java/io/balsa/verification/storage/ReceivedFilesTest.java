@@ -182,7 +182,7 @@ class ReceivedFilesTest {
         var first = contentOfAFileWith(Set.of(10, 20, 30));
         var second = contentOfAFileWith(Set.of(20, 30, 40));
         var file = new StateFiles.File(name, second.remaining());
-        var recordBytes = ByteBuffer.wrap(second.array()).getInt(0) + 2 * Integer.BYTES + 1;
+        var recordBytes = second.getInt(0) + 2 * Integer.BYTES + 1;
 
         try (var incoming = new Replica(LOG, 0).store.files().receive(List.of(file))) {
             incoming.write(file, first.limit(recordBytes));
