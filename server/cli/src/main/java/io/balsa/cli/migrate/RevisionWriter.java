@@ -1,12 +1,15 @@
 package io.balsa.cli.migrate;
 
+import static java.util.stream.Collectors.toSet;
+
 import com.google.protobuf.ByteString;
 
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.server.service.codec.EtcdMessages;
-import io.balsa.wire.etcd.DeleteRangeRequest;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KeyValue;
+import io.balsa.wire.etcd.LeaseGrpc;
+import io.balsa.wire.etcd.LeaseTimeToLiveRequest;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.v1.KVServiceGrpc;
 import io.balsa.wire.v1.LeaseCopy;
@@ -15,6 +18,7 @@ import io.grpc.Status;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -28,8 +32,11 @@ final class RevisionWriter {
 
     private static final int BATCH_LEASES = 10_000;
 
-    /// A revision with more bytes of deleted keys is written as the deletion of a range.
-    private static final int DELETION_BYTES_MAX = 1 << 20;
+    /// In a large revision, a range takes the place of more bytes of deleted keys than this.
+    private static final int DELETION_BYTES_MAX = 1 << 10;
+
+    private static final Comparator<ByteString> KEY_ORDER =
+            ByteString.unsignedLexicographicalComparator();
 
     private final EtcdConnection target;
     private final CopiedLeases leases;
@@ -70,14 +77,12 @@ final class RevisionWriter {
     ///
     /// @throws CommandLineFailure if another client has written to the new cluster
     void add(List<KeyValue> changes) {
-        var bytes = changes.stream().mapToLong(KeyValue::getSerializedSize).sum();
+        var bytes = bytes(changes);
         if (batchBytes + bytes > BATCH_BYTES) {
             flush();
         }
-        if (bytes <= DELETION_BYTES_MAX || !deleteAsRange(changes)) {
-            batch.addAll(changes);
-            batchBytes += bytes;
-        }
+        batch.addAll(bytes <= BATCH_BYTES ? changes : withRanges(changes));
+        batchBytes += bytes;
     }
 
     /// Adds what is left of a revision that etcd has compacted. Revisions may be missing.
@@ -129,51 +134,83 @@ final class RevisionWriter {
                             return keys.replay(request);
                         });
         // An earlier attempt may have been applied.
-        requireOwn(
-                (response.getApplied() || attempts.get() > 1) && response.getRevision() == through);
+        if ((!response.getApplied() && attempts.get() == 1) || response.getRevision() != through) {
+            throw CommandLineFailure.failed(
+                            "another client has written to Balsa after revision " + written)
+                    .hint(Migration.START_OVER);
+        }
         written = through;
         batch.clear();
         subRevisions.clear();
         batchBytes = 0;
     }
 
-    private void requireOwn(boolean isOwnRevision) {
-        if (!isOwnRevision) {
-            throw CommandLineFailure.failed(
-                            "another client has written to Balsa after revision " + written)
-                    .hint(Migration.START_OVER);
+    /// Only deletions make a revision larger than a request: those of ranges, or of a lease's keys.
+    /// The target must be at the revision before.
+    private List<KeyValue> withRanges(List<KeyValue> changes) {
+        var putKeys =
+                changes.stream()
+                        .filter(change -> change.getVersion() != 0)
+                        .map(KeyValue::getKey)
+                        .collect(toSet());
+        var shortened = new ArrayList<KeyValue>();
+        var run = new ArrayList<KeyValue>();
+        for (var change : changes) {
+            var isWritten = putKeys.contains(change.getKey());
+            if (!run.isEmpty()
+                    && (isWritten
+                            || KEY_ORDER.compare(run.getLast().getKey(), change.getKey()) > 0)) {
+                addDeletions(run, shortened);
+                run.clear();
+            }
+            (isWritten ? shortened : run).add(change);
+        }
+        addDeletions(run, shortened);
+        return shortened;
+    }
+
+    /// @param run deletions in key order
+    private void addDeletions(List<KeyValue> run, List<KeyValue> shortened) {
+        if (run.size() < 2 || bytes(run) <= DELETION_BYTES_MAX) {
+            shortened.addAll(run);
+            return;
+        }
+        var range = run.getFirst().toBuilder().setValue(EtcdKeys.after(run.getLast().getKey()));
+        var request =
+                RangeRequest.newBuilder()
+                        .setKey(range.getKey())
+                        .setRangeEnd(range.getValue())
+                        .setKeysOnly(true)
+                        .setLimit(1)
+                        .build();
+        var found = target.call(KVGrpc::newBlockingStub, all -> all.range(request));
+        if (found.getCount() == run.size()) {
+            shortened.add(range.build());
+        } else if (found.getCount() > 0 && isLeaseOfExactly(found.getKvs(0).getLease(), run)) {
+            shortened.add(range.setLease(found.getKvs(0).getLease()).build());
+        } else {
+            addDeletions(run.subList(0, run.size() / 2), shortened);
+            addDeletions(run.subList(run.size() / 2, run.size()), shortened);
         }
     }
 
-    /// Returns false unless the changes delete all keys of a range, and nothing else.
-    private boolean deleteAsRange(List<KeyValue> changes) {
-        if (changes.stream().anyMatch(change -> change.getVersion() != 0)) {
-            return false;
-        }
-        var order = ByteString.unsignedLexicographicalComparator();
-        var keys = changes.stream().map(KeyValue::getKey).sorted(order).toList();
-        var end = EtcdKeys.after(keys.getLast());
-        var range =
-                RangeRequest.newBuilder()
-                        .setKey(keys.getFirst())
-                        .setRangeEnd(end)
-                        .setCountOnly(true)
-                        .build();
-        if (target.call(KVGrpc::newBlockingStub, all -> all.range(range)).getCount()
-                != keys.size()) {
-            return false;
-        }
-        var deletion =
-                DeleteRangeRequest.newBuilder().setKey(keys.getFirst()).setRangeEnd(end).build();
-        // No short attempts: it has no condition, so one that is abandoned could take effect later.
-        var response =
-                target.call(
-                        KVGrpc::newBlockingStub,
-                        all ->
-                                all.withDeadlineAfter(EtcdConnection.CALL_TIME)
-                                        .deleteRange(deletion));
-        requireOwn(response.getHeader().getRevision() == changes.getFirst().getModRevision());
-        written++;
-        return true;
+    /// Whether these are the keys of the lease from the first to the last of them.
+    private boolean isLeaseOfExactly(long lease, List<KeyValue> run) {
+        var request = LeaseTimeToLiveRequest.newBuilder().setID(lease).setKeys(true).build();
+        var keys = run.stream().map(KeyValue::getKey).toList();
+        return lease != 0
+                && target
+                        .call(LeaseGrpc::newBlockingStub, stub -> stub.leaseTimeToLive(request))
+                        .getKeysList()
+                        .stream()
+                        .filter(key -> KEY_ORDER.compare(key, keys.getFirst()) >= 0)
+                        .filter(key -> KEY_ORDER.compare(key, keys.getLast()) <= 0)
+                        .sorted(KEY_ORDER)
+                        .toList()
+                        .equals(keys);
+    }
+
+    private static long bytes(List<KeyValue> changes) {
+        return changes.stream().mapToLong(KeyValue::getSerializedSize).sum();
     }
 }

@@ -1,5 +1,7 @@
 package io.balsa.cli.migrate;
 
+import static com.google.protobuf.ByteString.copyFromUtf8;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.cli.CliRunner;
@@ -12,6 +14,7 @@ import io.balsa.wire.etcd.AuthUserAddRequest;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.RangeResponse;
+import io.balsa.wire.etcd.TxnRequest;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 
@@ -19,6 +22,8 @@ import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -136,6 +141,43 @@ class MigrateCommandIT {
 
         assertThat(on(target, "migrate --switch --from " + old))
                 .contains("Balsa at 3", "the checksums match at revision 2505");
+    }
+
+    /// The deleted keys are more than a request can hold, and others lie between them.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void copiesTheEndOfALargeLeaseAndTheDeletionOfSeveralLargeRanges(boolean isLease) {
+        var lease = Long.parseUnsignedLong(on(old, "lease grant 1h").split(" ", -1)[1], 16);
+        var padding = "x".repeat(1_000);
+        var settings = new ConnectionOptions().settings(Map.of("BALSA_ENDPOINTS", old));
+        try (var etcd = new EtcdConnection("etcd", settings, null, TestCluster.TIMEOUT)) {
+            for (var batch = 0; batch < 40; batch++) {
+                var txn = TxnRequest.newBuilder();
+                for (var i = 0; i < 128; i++) {
+                    txn.addSuccessBuilder()
+                            .getRequestPutBuilder()
+                            .setKey(copyFromUtf8("%d/%03d/%s".formatted(10 + batch, i, padding)))
+                            .setLease(i % 8 == 0 ? 0 : lease);
+                }
+                etcd.call(KVGrpc::newBlockingStub, keys -> keys.txn(txn.build()));
+            }
+            var deletion = TxnRequest.newBuilder();
+            for (var range : List.of(List.of("1", "3"), List.of("31", "5"))) {
+                deletion.addSuccessBuilder()
+                        .getRequestDeleteRangeBuilder()
+                        .setKey(copyFromUtf8(range.getFirst()))
+                        .setRangeEnd(copyFromUtf8(range.getLast()));
+            }
+            if (isLease) {
+                on(old, "lease revoke %x".formatted(lease));
+            } else {
+                etcd.call(KVGrpc::newBlockingStub, keys -> keys.txn(deletion.build()));
+            }
+        }
+        on(old, "put last 1");
+
+        assertThat(on(target, "migrate --switch --from " + old))
+                .contains("the checksums match at revision 43");
     }
 
     @Test

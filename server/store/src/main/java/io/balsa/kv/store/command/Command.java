@@ -44,7 +44,9 @@ public sealed interface Command {
     /// @param leases created or updated before the changes. One with a TTL of 0 is removed if it
     ///   has no keys
     /// @param changes whole revisions, in order. A deleted key has version 0. If `isCompacted`,
-    ///   each creates a key, and keeps its sub revision
+    ///   each creates a key, and keeps its sub revision. A deletion with a value stands for the
+    ///   keys from its key up to that value, at revision `after`; with a lease, for those of that
+    ///   lease
     record Replay(
             long after,
             long through,

@@ -3,19 +3,56 @@ package io.balsa.kv.store.txn;
 import io.balsa.kv.store.command.Command.Replay;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.mvcc.MvccStore;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 
 /// Executes a [Replay] that continues at the store's revision.
-public record ReplayExecution(MvccStore store, Replay command) {
+public final class ReplayExecution {
+    private final MvccStore store;
+    private final Replay command;
+
+    private final long changesMax;
+
+    /// With a deletion for each key of a range.
+    private final List<KeyValue> changes = new ArrayList<>();
+
+    public ReplayExecution(MvccStore store, Replay command) {
+        this.store = store;
+        this.command = command;
+        // Bounds the memory of overlapping ranges.
+        this.changesMax = command.changes().size() + store.latest().count(KeyRange.ALL);
+        for (var change : command.changes()) {
+            if (change.version() != 0 || change.valueSize() == 0) {
+                changes.add(change);
+            } else if (changes.size() <= changesMax) {
+                addDeletions(change);
+            }
+        }
+    }
+
+    private void addDeletions(KeyValue range) {
+        store.latest()
+                .scan(
+                        new KeyRange(range.key(), range.value()),
+                        found -> {
+                            if (range.lease() == 0 || range.lease() == found.lease()) {
+                                changes.add(KeyValue.deleted(found.key(), range.modRevision()));
+                            }
+                            return true;
+                        });
+    }
+
     /// Why it must not run, or null. Changes nothing.
     public @Nullable Problem problem() {
-        if (!hasValidRevisions()) {
+        if (changes.size() > changesMax || !hasValidRevisions()) {
             return Problem.INVALID_REPLAY;
         }
         var granted = new HashMap<Long, Boolean>();
@@ -30,7 +67,7 @@ public record ReplayExecution(MvccStore store, Replay command) {
             granted.put(lease.id(), lease.ttlMillis() > 0 && (old == null || !old.isRevoked()));
         }
         var latest = new HashMap<Bytes, KeyValue>();
-        for (var change : command.changes()) {
+        for (var change : changes) {
             var earlier = latest.put(change.key(), change);
             var old = earlier != null ? earlier : store.latest().get(change.key());
             var isNewKey = old == null && change.version() > 0;
@@ -51,7 +88,7 @@ public record ReplayExecution(MvccStore store, Replay command) {
         }
         var last = command.after();
         var lastSub = -1;
-        for (var change : command.changes()) {
+        for (var change : changes) {
             var revision = change.modRevision();
             var isInOrder = revision > command.after() && revision >= last;
             var fits =
@@ -103,9 +140,9 @@ public record ReplayExecution(MvccStore store, Replay command) {
             }
         }
         if (command.isCompacted()) {
-            store.replayCompacted(command.changes(), command.through());
+            store.replayCompacted(changes, command.through());
         } else {
-            store.replay(command.changes());
+            store.replay(changes);
         }
     }
 }
