@@ -8,6 +8,8 @@ import static java.util.stream.Collectors.joining;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.File;
 import java.io.IOException;
@@ -84,6 +86,17 @@ class LauncherIT {
         assertThat(run(JAVA, "/usr/bin:/bin").output()).startsWith("etcd Version: 3.");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"serve", "restore", "backup", "snapshot", "data", "migrate"})
+    void givesEveryCommandThatHoldsAStoreTheOptionsOfAMember(String command) throws Exception {
+        var java = Files.createDirectories(directory.resolve("echo/bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\necho \"$@\"\n");
+        Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
+
+        assertThat(run(directory.resolve("echo"), "/usr/bin:/bin", command).output())
+                .contains("-XX:+UseCompactObjectHeaders", "-Xmx99m");
+    }
+
     private static void assertStarts(Result result) {
         assertThat(result.output()).startsWith("balsa ");
         assertThat(result.exitCode()).isZero();
@@ -105,8 +118,13 @@ class LauncherIT {
     }
 
     private Result run(Path javaHome, String path) throws Exception {
-        var builder = new ProcessBuilder(launcher.toString(), "--version");
+        return run(javaHome, path, "--version");
+    }
+
+    private Result run(Path javaHome, String path, String argument) throws Exception {
+        var builder = new ProcessBuilder(launcher.toString(), argument);
         builder.redirectErrorStream(true).environment().clear();
+        builder.environment().put("BALSA_JAVA_OPTS", "-Xmx99m");
         builder.environment().put("JAVA_HOME", javaHome.toString());
         builder.environment().put("PATH", path);
         var process = builder.start();
