@@ -92,8 +92,8 @@ public final class Admin {
         return BlockingCalls.change(admin.snapshot(member));
     }
 
-    /// See [AsyncAdmin#revisionSamples].
-    public List<RevisionSample> revisionSamples(Endpoint member) {
-        return BlockingCalls.read(admin.revisionSamples(member));
+    /// See [AsyncAdmin#revisionTimes].
+    public List<TimeMark> revisionTimes(Endpoint member) {
+        return BlockingCalls.read(admin.revisionTimes(member));
     }
 }

@@ -88,21 +88,21 @@ public final class AsyncAdmin {
                 .thenApply(AdminMessages::health);
     }
 
-    /// A member's record of when the store had which revision, in revision order. It has gaps where
-    /// the member was down. Not retried: if the member is down, this fails immediately.
-    public CompletableFuture<List<RevisionSample>> revisionSamples(Endpoint member) {
+    /// When the revisions that a member has were created, in revision order. Not retried: if the
+    /// member is down, this fails immediately.
+    public CompletableFuture<List<TimeMark>> revisionTimes(Endpoint member) {
         return one(
                         KVServiceGrpc.getRevisionTimesMethod(),
                         RevisionTimesRequest.getDefaultInstance(),
                         member,
                         RetryPolicy.NEVER)
                 .thenApply(response ->
-                        response.getSamplesList().stream()
-                                .map(sample ->
-                                        new RevisionSample(
-                                                sample.getRevision(),
-                                                Instant.ofEpochMilli(sample.getExistedUnixMs()),
-                                                Instant.ofEpochMilli(sample.getLatestUnixMs())))
+                        response.getMarksList().stream()
+                                .map(mark ->
+                                        new TimeMark(
+                                                mark.getRevision(),
+                                                Instant.ofEpochMilli(mark.getAfterUnixMs()),
+                                                Instant.ofEpochMilli(mark.getUntilUnixMs())))
                                 .toList());
     }
 

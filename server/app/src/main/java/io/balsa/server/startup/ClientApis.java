@@ -43,7 +43,6 @@ import io.balsa.server.service.debug.Diagnostics;
 import io.balsa.server.service.lock.ClientElections;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.pipeline.Endpoints;
-import io.balsa.server.telemetry.metrics.RevisionTimes;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.server.telemetry.tracing.Tracing;
 import io.grpc.BindableService;
@@ -89,11 +88,11 @@ public final class ClientApis implements AutoCloseable {
     }
 
     /// Creates the gRPC services. Call it once.
-    public List<BindableService> grpc(Diagnostics diagnostics, RevisionTimes times) {
+    public List<BindableService> grpc(Diagnostics diagnostics) {
         var pipeline = member.pipeline();
         var grpc = new ArrayList<>(etcd);
         grpc.add(
-                new KvService(member.requests(), times, errors, responseTimeoutNanos())
+                new KvService(member.requests(), member.time(), errors, responseTimeoutNanos())
                         .bind(pipeline));
         grpc.add(new LeaseService(member.leases(), errors, responseTimeoutNanos()).bind(pipeline));
         grpc.replaceAll(this::traced);

@@ -60,7 +60,7 @@ record HttpRouteTable(
         }
         api.onHandler(HttpMethod.GET, "/openapi.json", new OpenApiRoute());
         FailoverRoutes.addTo(api, requests, member.membership(), self, asJson);
-        KeyRoutes.addTo(api, requests, member.leases(), metrics.revisionTimes());
+        KeyRoutes.addTo(api, requests, member.leases(), member.time());
         new Gateway(etcd.stream().map(metrics.calls()::counting).toList()).addTo(api);
         OpenraftRoutes.addTo(api, requests, member.membership(), self);
     }

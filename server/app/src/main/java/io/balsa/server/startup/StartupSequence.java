@@ -28,7 +28,6 @@ import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.pipeline.AuditSink;
 import io.balsa.server.service.store.WriteTracer;
 import io.balsa.server.telemetry.debug.MetricsDiagnostics;
-import io.balsa.server.telemetry.metrics.RevisionTimesFile;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.server.telemetry.tracing.Tracing;
 import io.grpc.BindableService;
@@ -126,10 +125,6 @@ public final class StartupSequence {
         reloads.add(changed -> new MemberStarter(config).reload(member, changed));
         var _ = member.failure().thenAccept(failure::complete);
         var _ = transport.failure().thenAccept(failure::complete);
-        var runtime = member.environment().runtime();
-        parts.add(
-                RevisionTimesFile.open(
-                        config.node().dataDirectory(), metrics.revisionTimes(), runtime));
         metrics.bind(member, transport::statistics);
         member.health().watchCertificates(metrics::expiringCertificates);
         metrics.bindSnapshots(stores.snapshots()::chain);
@@ -212,7 +207,7 @@ public final class StartupSequence {
                         peer -> transport.clientAddress(peer).map(Address::of));
         var clientPorts = parts.add(new OpenResources());
         var apis = clientPorts.add(new ClientApis(config, member, urls, tracing));
-        var grpc = apis.grpc(new MetricsDiagnostics(metrics, process), metrics.revisionTimes());
+        var grpc = apis.grpc(new MetricsDiagnostics(metrics, process));
         var accepts = member.readyForConnections();
         var ledger = member.environment().runtime().memory();
         var opener = new ClientPortOpener(config, ledger, clientPorts, failure, accepts, reloads);

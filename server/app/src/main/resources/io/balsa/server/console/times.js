@@ -1,4 +1,4 @@
-/** Approximate times of revisions. Revisions have no timestamp, but members keep samples in memory. */
+/** Approximate times of revisions. The cluster's leader marks them in the log. */
 import {html} from './preact.js';
 import {post} from './api.js';
 import {dateTime, t} from './i18n.js';
@@ -6,7 +6,7 @@ import {dateTime, t} from './i18n.js';
 /** Members reject more. */
 const REVISIONS_PER_REQUEST = 1000;
 
-/** A cache. The times never change, and members eventually discard them. */
+/** A cache. The times only get less precise. */
 const known = new Map();
 
 /** The bounds for the times of these revisions: `after` and `until`, in Unix milliseconds; `after` is 0 if unknown. */

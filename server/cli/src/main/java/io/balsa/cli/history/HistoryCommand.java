@@ -75,7 +75,7 @@ public final class HistoryCommand implements Callable<Integer> {
                             ? new PrefixHistory(client, KeyRange.startingWith(bytes))
                                     .read(Math.min(limit, LIMIT_MAX))
                             : client.read(level, keys -> keys.history(bytes, limit, level));
-            print(history, SampledTimes.of(client), Instant.now());
+            print(history, ClusterTimes.of(client), Instant.now());
             if (history.changes().isEmpty()) {
                 throw CommandLineFailure.notFound(
                         "'%s' has no changes since the last compaction".formatted(key));
@@ -87,7 +87,7 @@ public final class HistoryCommand implements Callable<Integer> {
         }
     }
 
-    private void print(KvResponse.History history, SampledTimes times, Instant now) {
+    private void print(KvResponse.History history, ClusterTimes times, Instant now) {
         var json = Json.object().put("revision", history.origin().revision());
         var changes = json.put("more", history.more()).putArray("changes");
         var table = new Table("revision", "time", "change", "key", "value");
@@ -111,7 +111,7 @@ public final class HistoryCommand implements Callable<Integer> {
         options.print(json, isTable ? table.text() : lines.toString());
     }
 
-    private static void put(ObjectNode json, KeyValue change, SampledTimes.Interval created) {
+    private static void put(ObjectNode json, KeyValue change, ClusterTimes.Interval created) {
         if (change.version() == 0) {
             PrintableBytes.put(json.put("type", "delete"), "key", change.key());
             json.put("mod_revision", change.modRevision());

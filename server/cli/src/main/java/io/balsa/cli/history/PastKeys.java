@@ -25,7 +25,7 @@ import java.util.TreeMap;
 record PastKeys(long revision, Iterator<KeyValue> keyValues) {
     /// Reads them from the cluster. Empty if it has compacted them, or has no record of the time.
     static Optional<PastKeys> inHistory(CommandLineClient client, Bytes prefix, PointInTime point) {
-        var revision = SampledTimes.revision(client, point);
+        var revision = ClusterTimes.revision(client, point);
         if (revision.isEmpty()) {
             return Optional.empty();
         }
@@ -47,9 +47,8 @@ record PastKeys(long revision, Iterator<KeyValue> keyValues) {
                     CommandLineFailure.failed("revision %d is compacted".formatted(revision));
             case PointInTime.Time(var time) ->
                     CommandLineFailure.failed(
-                                    "%s is compacted, or no member has a record of it"
-                                            .formatted(time.truncatedTo(ChronoUnit.SECONDS)))
-                            .hint("Pass all members in --endpoints, or a revision.");
+                            "%s is compacted, or the cluster has no record of it"
+                                    .formatted(time.truncatedTo(ChronoUnit.SECONDS)));
         };
     }
 

@@ -110,8 +110,9 @@ class HistoryCommandsIT {
         does("put a good");
         var member = Endpoint.parse(endpoint);
         TestCluster.await(() ->
-                client.admin().revisionSamples(member).stream()
-                        .anyMatch(sample -> sample.revision() == 2));
+                client.admin().revisionTimes(member).stream()
+                        .anyMatch(mark ->
+                                mark.revision() == 2 && mark.until().isBefore(Instant.now())));
         var then = Instant.now();
         does("put a bad");
         server.close();
@@ -120,7 +121,7 @@ class HistoryCommandsIT {
         does("revert a --yes --to " + then);
 
         assertThat(does("get a")).isEqualTo("good\n");
-        assertThat(run("revert a --to 1d").err()).contains("no member has a record");
+        assertThat(run("revert a --to 1d").err()).contains("has no record");
     }
 
     @Test

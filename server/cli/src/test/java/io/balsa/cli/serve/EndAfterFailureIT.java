@@ -54,10 +54,12 @@ class EndAfterFailureIT {
                         "raft.election_timeout_ms", "5000",
                         "cluster.bootstrap", "true");
         Server.start(ConfigReader.withoutFile(settings)).close();
-        var pipe = directory.resolve("1/revision-times");
-        Files.delete(pipe);
+        var pipe = directory.resolve("cert.pem");
         assertThat(new ProcessBuilder("mkfifo", "" + pipe).start().waitFor()).isZero();
-        var options = settings.entrySet().stream().flatMap(each -> Stream.of("--set", "" + each));
+        var tls = Stream.of("tls.auto=true", "tls.auto_dir=" + directory);
+        var options =
+                Stream.concat(settings.entrySet().stream(), tls)
+                        .flatMap(each -> Stream.of("--set", "" + each));
 
         try (var member = ServeProcess.start(options.toArray(String[]::new));
                 var _ = Files.newOutputStream(pipe)) {

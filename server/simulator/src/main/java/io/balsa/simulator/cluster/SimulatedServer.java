@@ -51,7 +51,6 @@ import io.balsa.server.startup.CompositeObserver;
 import io.balsa.server.startup.IntentReader;
 import io.balsa.server.startup.MemberStarter;
 import io.balsa.server.startup.SnapshotRestore;
-import io.balsa.server.telemetry.metrics.RevisionTimes;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.server.telemetry.tracing.Tracing;
 import io.balsa.simulator.world.Host;
@@ -453,10 +452,7 @@ public final class SimulatedServer implements FaultTarget {
         }
         var apis = new ClientApis(config, member, urls(), tracing);
         var _ = member.publish(urls().attributes());
-        var services =
-                apis.grpc(diagnostics, new RevisionTimes()).stream()
-                        .map(CallErrorInterceptor::around)
-                        .toList();
+        var services = apis.grpc(diagnostics).stream().map(CallErrorInterceptor::around).toList();
         var started = new Incarnation(process, member, replica, apis, stores.repairs());
         incarnation = started;
         cluster.clientNetwork().listen(address(), process, services);

@@ -60,6 +60,7 @@ import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.kv.store.mvcc.MvccStore;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
+import io.balsa.kv.store.mvcc.RevisionTimes;
 import io.balsa.kv.store.mvcc.StateChecksum;
 import io.balsa.kv.store.session.Sessions;
 import io.balsa.kv.store.snapshot.IndexView;
@@ -119,8 +120,8 @@ import java.util.stream.Stream;
 /// Not thread-safe: commands and reads run one at a time on the node's apply thread. To keep that
 /// thread free, expensive work runs elsewhere on copy-on-write views, which are cheap to take and
 /// never change: a large read returns a [LazyResult.Deferred], and [#view], [#delta] and [#content]
-/// can be consumed on any thread. [#auth], [#changes], [#pin] and [#upkeep] are also safe to use
-/// concurrently.
+/// can be consumed on any thread. [#auth], [#times], [#changes], [#pin] and [#upkeep] are also safe
+/// to use concurrently.
 ///
 /// Values are on disk. A result is returned directly only if all its values are cached; otherwise
 /// it is deferred. The apply thread reads the disk only for a command whose outcome depends on a
@@ -159,7 +160,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     private static final long DELTA_REVISION_BYTES = 64;
 
     /// Increment whenever the digest of an unchanged state changes.
-    private static final int DIGEST_FORMAT = 9;
+    private static final int DIGEST_FORMAT = 10;
 
     private final RevisionFiles files;
     private final Upkeep upkeep;
@@ -173,6 +174,12 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     private long authDigest;
     private int version = FIRST_VERSION;
     private long timeline;
+    private volatile RevisionTimes times = RevisionTimes.NONE;
+
+    // Of the last command, and the revision before the first command of that term.
+    private long term;
+    private long revisionBeforeTerm;
+
     private volatile boolean isWaitingForValue;
     private CompactionListener compactionListener = (_, _) -> {};
     private volatile CommandListener commandListener = CommandListener.NONE;
@@ -212,6 +219,10 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     /// nothing.
     @Override
     public LazyResult apply(EntryId id, ByteBuffer command) {
+        if (id.term() != term) {
+            term = id.term();
+            revisionBeforeTerm = revision();
+        }
         Command known;
         try {
             known = CommandReader.read(command);
@@ -246,6 +257,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                     case ChangeMember change -> changeMember(change);
                     case RejectPuts(var isRejecting) -> rejectPuts(isRejecting);
                     case RaiseVersion(var raised) -> raiseVersion(raised);
+                    case Command.MarkTime(var mark) -> markTime(mark);
                     case StartTimeline(var started) -> startTimeline(started);
                     case Command.DeclareLost(var ranges) -> declareLost(ranges);
                     case GrantLease(var lease, var ttlMillis) ->
@@ -291,6 +303,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
             case Compact _,
                     BumpRevision _,
                     StartTimeline _,
+                    Command.MarkTime _,
                     GrantLease _,
                     RevokeLease _,
                     RejectPuts _,
@@ -408,6 +421,13 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         return new SettingResult(revision());
     }
 
+    private KvResult markTime(RevisionTimes.Mark mark) {
+        if (mark.revision() <= revision()) {
+            times = times.with(mark);
+        }
+        return new SettingResult(revision());
+    }
+
     private KvResult startTimeline(long id) {
         timeline = timeline == 0 || id == 0 ? id : timeline;
         return new SettingResult(revision());
@@ -513,6 +533,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                 version,
                 space.rejectsPuts(),
                 timeline,
+                times,
                 space.quotas(),
                 members.all(),
                 sessions.freeze(),
@@ -538,6 +559,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                 StateRestoration.restore(in, store, supportedVersion, last -> setAuth(last.auth()));
         version = header.clusterVersion();
         timeline = header.timeline();
+        times = header.times();
         space.setQuotas(header.quotas());
         members.restore(header.members());
         space.rejectPuts(header.rejectsPuts());
@@ -588,6 +610,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                 StateHash.mix(written, version)
                         + members.digest()
                         + timeline
+                        + times.digest()
                         + files.lost().digest();
         return new StateDigest(DIGEST_FORMAT, StateHash.mix(written, sessions.digest()));
     }
@@ -696,6 +719,17 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     /// The revision of the latest write.
     public long revision() {
         return store.revision();
+    }
+
+    /// The revision that the leader of a term has started with, if it is this member and has
+    /// applied an entry of that term.
+    public long revisionBefore(long leadersTerm) {
+        return term == leadersTerm ? revisionBeforeTerm : revision();
+    }
+
+    /// When the revisions were created. Thread-safe.
+    public RevisionTimes times() {
+        return times;
     }
 
     /// The oldest readable revision.

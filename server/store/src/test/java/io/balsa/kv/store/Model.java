@@ -121,6 +121,7 @@ final class Model {
                     RejectPuts _,
                     RaiseVersion _,
                     Command.DeclareLost _,
+                    Command.MarkTime _,
                     Command.StartTimeline _ ->
                     new SettingResult(revision);
             case GrantLease(var id, _) when leases.containsKey(id) ->

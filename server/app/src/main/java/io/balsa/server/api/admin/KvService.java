@@ -9,12 +9,13 @@ import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
 import io.balsa.server.service.store.StoreResult;
-import io.balsa.server.telemetry.metrics.RevisionTimes;
+import io.balsa.server.service.time.TimeMarker;
 import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.ExecuteResponse;
 import io.balsa.wire.v1.KVServiceGrpc;
 import io.balsa.wire.v1.ReplayRequest;
 import io.balsa.wire.v1.ReplayResponse;
+import io.balsa.wire.v1.RevisionTimesResponse;
 import io.grpc.BindableService;
 import io.grpc.StatusException;
 
@@ -22,7 +23,7 @@ import io.grpc.StatusException;
 ///
 /// @param timeoutNanos how long a client may take nothing of a large response
 public record KvService(
-        StoreRequests requests, RevisionTimes times, V1Errors errors, long timeoutNanos) {
+        StoreRequests requests, TimeMarker time, V1Errors errors, long timeoutNanos) {
 
     public BindableService bind(Pipeline pipeline) {
         return new GrpcService(pipeline, KVServiceGrpc.getServiceDescriptor(), errors::of)
@@ -32,7 +33,7 @@ public record KvService(
                         timeoutNanos)
                 .unary(
                         KVServiceGrpc.getRevisionTimesMethod(),
-                        _ -> Request.of(call -> call.compute(times::samples)))
+                        _ -> Request.of(call -> call.compute(this::times)))
                 .unary(KVServiceGrpc.getReplayMethod(), this::replay);
     }
 
@@ -47,6 +48,17 @@ public record KvService(
         } catch (IllegalArgumentException wrong) {
             throw errors.invalid(String.valueOf(wrong.getMessage()));
         }
+    }
+
+    private RevisionTimesResponse times() {
+        var all = RevisionTimesResponse.newBuilder();
+        for (var mark : time.times().marks()) {
+            all.addMarksBuilder()
+                    .setRevision(mark.revision())
+                    .setAfterUnixMs(mark.afterMillis())
+                    .setUntilUnixMs(mark.untilMillis());
+        }
+        return all.build();
     }
 
     private Request<ReplayResponse> replay(ReplayRequest request) {

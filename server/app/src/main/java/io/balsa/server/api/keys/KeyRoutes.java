@@ -7,7 +7,7 @@ import static io.balsa.server.net.http.HttpMethod.POST;
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.pipeline.StoreRequests;
-import io.balsa.server.telemetry.metrics.RevisionTimes;
+import io.balsa.server.service.time.TimeMarker;
 
 /// The routes of this family.
 ///
@@ -17,8 +17,7 @@ public final class KeyRoutes {
     private KeyRoutes() {}
 
     /// Adds the routes for keys.
-    public static void addTo(
-            HttpApi api, StoreRequests requests, Leases leases, RevisionTimes times) {
+    public static void addTo(HttpApi api, StoreRequests requests, Leases leases, TimeMarker time) {
         var key = new SingleKey(requests);
         api.withErrors(KeyErrors::response)
                 .on(GET, "/kv/{key}", key::read)
@@ -27,6 +26,6 @@ public final class KeyRoutes {
                 .on(POST, "/storage/sizes", new KeySizes(requests.store()))
                 .on(POST, "/storage/search", new KeySearch(requests.store()))
                 .on(GET, "/leases", new LeaseList(leases))
-                .on(POST, "/storage/times", new RevisionTimesRoute(times));
+                .on(POST, "/storage/times", new RevisionTimesRoute(time));
     }
 }

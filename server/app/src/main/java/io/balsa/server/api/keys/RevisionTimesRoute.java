@@ -1,28 +1,28 @@
 package io.balsa.server.api.keys;
 
+import static java.util.Objects.requireNonNullElse;
+
+import io.balsa.kv.store.mvcc.RevisionTimes.Mark;
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.net.http.BadRequest;
 import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
 import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.telemetry.metrics.RevisionTimes;
-import io.balsa.server.telemetry.metrics.RevisionTimes.Span;
+import io.balsa.server.service.time.TimeMarker;
 
 import java.util.ArrayList;
 import java.util.List;
 
-/// `POST /storage/times` with `{"revisions":[3]}`: the approximate time of each revision, as
-/// recorded by this member. The response has the form
-/// `{"times":[{"after_unix_ms":…,"until_unix_ms":…}]}`.
-record RevisionTimesRoute(RevisionTimes times) implements HttpApi.Route {
+/// `POST /storage/times` with `{"revisions":[3]}`: the approximate time of each revision. The
+/// response has the form `{"times":[{"after_unix_ms":…,"until_unix_ms":…}]}`.
+record RevisionTimesRoute(TimeMarker time) implements HttpApi.Route {
     private static final int REVISIONS_MAX = 1_000;
 
     @Override
     public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
         var revisions = revisions(request);
-        return Request.of(
-                call -> call.compute(() -> render(revisions.stream().map(times::of).toList())));
+        return Request.of(call -> call.compute(() -> render(revisions)));
     }
 
     private static List<Long> revisions(HttpRequest request) throws BadRequest {
@@ -39,17 +39,21 @@ record RevisionTimesRoute(RevisionTimes times) implements HttpApi.Route {
         return revisions;
     }
 
-    private static HttpResponse render(List<Span> found) {
+    /// This member may not have applied a revision yet that another one has shown.
+    private HttpResponse render(List<Long> revisions) {
+        var times = time.times();
+        var later = new Mark(0, times.last().untilMillis(), time.clock().read().millis() + 1);
         return Json.response(
                 200,
                 body -> {
                     var list = body.putArray("times");
-                    for (var time : found) {
+                    for (var revision : revisions) {
+                        var mark = requireNonNullElse(times.of(revision), later);
                         var each = list.addObject();
-                        if (time.after() > 0) {
-                            each.put("after_unix_ms", time.after());
+                        if (mark.afterMillis() > 0) {
+                            each.put("after_unix_ms", mark.afterMillis());
                         }
-                        each.put("until_unix_ms", time.until());
+                        each.put("until_unix_ms", mark.untilMillis());
                     }
                 });
     }

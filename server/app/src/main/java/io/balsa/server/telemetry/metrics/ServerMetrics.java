@@ -59,7 +59,6 @@ public final class ServerMetrics implements AutoCloseable {
     private final CallCounts calls = new CallCounts();
     private final SnapshotMetrics etcdSnapshots = new SnapshotMetrics();
     private final RecentMetrics recent = new RecentMetrics();
-    private final RevisionTimes revisionTimes = new RevisionTimes();
     private final AtomicReference<StoreUsage> usage = new AtomicReference<>(StoreUsage.EMPTY);
     private final AtomicReference<ReplicatedStore> store = new AtomicReference<>();
 
@@ -139,7 +138,6 @@ public final class ServerMetrics implements AutoCloseable {
             bindBackups(member.health());
         }
         recent.start(member.health()::exchangeSamples, member.environment().runtime());
-        revisionTimes.start(member.store(), member.environment().runtime());
     }
 
     private void bindRecent(RaftNode<LazyResult> node) {
@@ -168,11 +166,6 @@ public final class ServerMetrics implements AutoCloseable {
     /// The metrics of the last day.
     public RecentMetrics recent() {
         return recent;
-    }
-
-    /// The approximate times of revisions.
-    public RevisionTimes revisionTimes() {
-        return revisionTimes;
     }
 
     /// Adds the metrics of watches: `watch_streams`, `watch_watchers`, `watch_watchers_behind` and

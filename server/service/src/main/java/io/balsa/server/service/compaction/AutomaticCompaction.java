@@ -9,9 +9,11 @@ import io.balsa.server.service.compaction.CompactionPolicy.KeyStats;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.service.time.TimeMarker;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
 import java.util.function.Supplier;
 
 /// Compacts the store when its history exceeds the retention, and frees the memory of the index.
@@ -41,12 +43,17 @@ public final class AutomaticCompaction {
 
     private AutomaticCompaction(
             ReplicatedStore store,
+            TimeMarker time,
             Supplier<Retention> retention,
             long revisionPeriodNanos,
             Scheduler clock) {
         this.store = store;
         this.retention = retention;
-        this.policy = new CompactionPolicy(retention.get(), revisionPeriodNanos, clock.nanoTime());
+        this.policy =
+                new CompactionPolicy(
+                        revisionPeriodNanos,
+                        nanos -> time.lastOlderThan(Duration.ofNanos(nanos)),
+                        clock.nanoTime());
         this.clock = clock;
     }
 
@@ -55,10 +62,12 @@ public final class AutomaticCompaction {
     /// @param revisionPeriodNanos how often the retention by revisions is enforced
     public static void start(
             ReplicatedStore store,
+            TimeMarker time,
             Supplier<Retention> retention,
             long revisionPeriodNanos,
             Scheduler clock) {
-        var compaction = new AutomaticCompaction(store, retention, revisionPeriodNanos, clock);
+        var compaction =
+                new AutomaticCompaction(store, time, retention, revisionPeriodNanos, clock);
         clock.repeat(compaction::poll, PERIOD_NANOS);
     }
 
@@ -95,9 +104,8 @@ public final class AutomaticCompaction {
     private void decide() {
         var state = store.state();
         var isLeader = state.member().equals(state.leader());
-        policy.follow(retention.get());
-        var target = policy.target(keyStats, clock.nanoTime(), isLeader);
-        if (target > Math.max(keyStats.compacted(), 0)) {
+        var target = policy.target(retention.get(), keyStats, clock.nanoTime());
+        if (isLeader && target > Math.max(keyStats.compacted(), 0)) {
             isBusy = true;
             var _ =
                     store.executeAsCluster(new Command.Compact(target))

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.balsa.kv.store.model.NoSpaceCause;
 import io.balsa.kv.store.model.Quota;
+import io.balsa.kv.store.mvcc.RevisionTimes;
 import io.balsa.raft.core.LogTrust;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipStatus;
@@ -36,7 +37,6 @@ import java.util.function.Predicate;
 /// problem.
 final class HealthAssessment {
     private static final int QUOTA_PERCENT_MAX = 85;
-    private static final long CLOCK_SKEW_MILLIS_MAX = 1_000;
 
     /// A backup may be this much older than its interval, so that one slow upload raises no alert.
     private static final long BACKUP_GRACE_SECONDS = 30;
@@ -296,7 +296,7 @@ final class HealthAssessment {
         var sorted = offsets.values().stream().sorted().toList();
         offsets.forEach((member, offset) -> {
             var millis = offset - sorted.get(sorted.size() / 2);
-            if (Math.abs(millis) > CLOCK_SKEW_MILLIS_MAX) {
+            if (Math.abs(millis) > RevisionTimes.SKEW_MILLIS_MAX) {
                 add(
                         Kind.CLOCK_SKEW,
                         member,

@@ -78,6 +78,7 @@ public final class HealthMonitor {
     /// @param backups null without a continuous backup
     public record Parts(
             ReplicatedStore store,
+            PeerReports peers,
             LeaderPresence leader,
             UpkeepTask upkeep,
             @Nullable ContinuousBackup backups,
@@ -91,7 +92,7 @@ public final class HealthMonitor {
         this.transport = transport;
         this.timing = timing;
         this.runtime = runtime;
-        this.peers = new PeerReports(runtime);
+        this.peers = parts.peers;
         this.incarnation = runtime.random().nextLong();
     }
 

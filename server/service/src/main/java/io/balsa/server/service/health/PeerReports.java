@@ -1,32 +1,38 @@
 package io.balsa.server.service.health;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.core.MemberId;
+import io.balsa.raft.node.RaftState;
 import io.balsa.server.service.runtime.ServiceRuntime;
+import io.balsa.server.service.time.ClusterClock;
 import io.balsa.wire.v1.HealthReport;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /// The latest health report of each other member. Reports may be lost, duplicated, delayed and
 /// reordered. Thread-safe.
-final class PeerReports {
+public final class PeerReports implements ClusterClock.Peers {
     /// Members report every second.
     static final long FRESH_NANOS = SECONDS.toNanos(3);
 
     private static final int CLOCK_SAMPLES = 5;
 
     private final ServiceRuntime runtime;
+    private final Supplier<RaftState> state;
 
     // Guarded by this.
-    private final Map<MemberId, Peer> peers = new HashMap<>();
+    private final Map<MemberId, Peer> peers = new TreeMap<>();
 
     /// What is known about a member at one time.
     ///
@@ -54,11 +60,13 @@ final class PeerReports {
         @Nullable Long receivedAt;
         @Nullable Long disconnectedAt;
 
-        /// Each is too low by the time that its report took, so the highest is the most accurate.
+        /// From this member's monotonic clock, in milliseconds. Each is too low by the time that
+        /// its report took, so the highest is the most accurate.
         final ArrayDeque<Long> clockOffsets = new ArrayDeque<>();
     }
 
-    PeerReports(ServiceRuntime runtime) {
+    public PeerReports(ServiceRuntime runtime, Supplier<RaftState> state) {
+        this.state = state;
         this.runtime = runtime;
     }
 
@@ -74,7 +82,29 @@ final class PeerReports {
         if (peer.clockOffsets.size() == CLOCK_SAMPLES) {
             peer.clockOffsets.removeFirst();
         }
-        peer.clockOffsets.addLast(report.getSentUnixMs() - runtime.wallClock().millis());
+        peer.clockOffsets.addLast(report.getSentUnixMs() - monotonicMillis());
+    }
+
+    private long monotonicMillis() {
+        return NANOSECONDS.toMillis(runtime.scheduler().nanoTime());
+    }
+
+    private long clockMillis(Peer peer) {
+        return monotonicMillis() + Collections.max(peer.clockOffsets);
+    }
+
+    @Override
+    public synchronized List<Long> clockMillis() {
+        return peers.values().stream()
+                .filter(peer -> age(peer.receivedAt) <= FRESH_NANOS)
+                .map(this::clockMillis)
+                .toList();
+    }
+
+    @Override
+    public boolean exist() {
+        var now = state.get();
+        return !now.membership().voters().equals(Set.of(now.member()));
     }
 
     synchronized void onDisconnected(MemberId member) {
@@ -90,7 +120,7 @@ final class PeerReports {
                 age(peer.disconnectedAt),
                 peer.clockOffsets.size() < CLOCK_SAMPLES
                         ? OptionalLong.empty()
-                        : OptionalLong.of(Collections.max(peer.clockOffsets)));
+                        : OptionalLong.of(clockMillis(peer) - runtime.wallClock().millis()));
     }
 
     private long age(@Nullable Long time) {

@@ -36,6 +36,7 @@ import io.balsa.server.service.health.CheckResults;
 import io.balsa.server.service.health.DiskProbe;
 import io.balsa.server.service.health.HealthMonitor;
 import io.balsa.server.service.health.LeaderPresence;
+import io.balsa.server.service.health.PeerReports;
 import io.balsa.server.service.health.Readiness;
 import io.balsa.server.service.health.ReportTransport;
 import io.balsa.server.service.join.JoinAudit;
@@ -55,6 +56,8 @@ import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.RequestDeadlines;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.service.time.ClusterClock;
+import io.balsa.server.service.time.TimeMarker;
 import io.balsa.server.service.upkeep.DiskSpace;
 import io.balsa.server.service.upkeep.EarlySnapshots;
 import io.balsa.server.service.upkeep.UpkeepTask;
@@ -103,6 +106,7 @@ public final class Member implements AutoCloseable {
     private final Locks locks;
     private final Readiness readiness;
     private final LeaderPresence leaderPresence;
+    private final TimeMarker time;
     private final BackupRequests backupRequests;
     private final DiskProbe diskProbe;
     private final ApplyProbe applyProbe;
@@ -160,6 +164,9 @@ public final class Member implements AutoCloseable {
         this.locks = Locks.start(requests, watches, leases, scheduler);
         this.readiness = new Readiness(store, runtime);
         this.leaderPresence = new LeaderPresence(node::state, electionNanos, scheduler);
+        var peers = new PeerReports(runtime, node::state);
+        var clock = new ClusterClock(runtime.wallClock(), scheduler::nanoTime, peers);
+        this.time = new TimeMarker(store, replica, clock, scheduler);
         this.backupRequests = new BackupRequests(backupFactory(replica));
         this.diskProbe = new DiskProbe(environment.disks().probe(), runtime);
         this.applyProbe = new ApplyProbe(store, scheduler);
@@ -169,7 +176,7 @@ public final class Member implements AutoCloseable {
         this.quota =
                 new QuotaReplication(
                         store, () -> latest.quota(), upkeep, node.switches(), scheduler);
-        this.health = startHealth(core);
+        this.health = startHealth(core, peers);
         this.autopilot = autopilot(raft);
     }
 
@@ -204,6 +211,7 @@ public final class Member implements AutoCloseable {
                             environment);
             AutomaticCompaction.start(
                     member.store,
+                    member.time,
                     () -> member.latest.history(),
                     environment.tuning().compactionPeriodNanos(),
                     clock);
@@ -329,10 +337,15 @@ public final class Member implements AutoCloseable {
                 environment.runtime());
     }
 
-    private HealthMonitor startHealth(Core core) {
+    private HealthMonitor startHealth(Core core, PeerReports peers) {
         return HealthMonitor.start(
                 new HealthMonitor.Parts(
-                        store, leaderPresence, upkeep, backups, core.setup.options().priority()),
+                        store,
+                        peers,
+                        leaderPresence,
+                        upkeep,
+                        backups,
+                        core.setup.options().priority()),
                 core.reports,
                 core.setup.timing(),
                 environment.runtime());
@@ -581,6 +594,10 @@ public final class Member implements AutoCloseable {
 
     public LeaderPresence leaderPresence() {
         return leaderPresence;
+    }
+
+    public TimeMarker time() {
+        return time;
     }
 
     public BackupRequests backupRequests() {

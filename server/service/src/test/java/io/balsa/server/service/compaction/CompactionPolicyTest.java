@@ -7,42 +7,36 @@ import io.balsa.server.service.compaction.CompactionPolicy.Retention;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+
 class CompactionPolicyTest {
     private static final long EVER = Long.MAX_VALUE;
     private static final long PERIOD = 300;
 
     @Test
-    void theLeaderCompactsToTheConfiguredRevisionsOncePerPeriod() {
-        var policy = new CompactionPolicy(new Retention(EVER, 100), PERIOD, 0);
+    void compactsToTheConfiguredRevisionsOncePerPeriod() {
+        var policy = new CompactionPolicy(PERIOD, _ -> 0, 0);
+        var retention = new Retention(EVER, 100);
 
-        assertThat(policy.target(new KeyStats(400, -1), PERIOD - 1, true)).isZero();
-        assertThat(policy.target(new KeyStats(500, -1), PERIOD, true)).isEqualTo(400);
-        assertThat(policy.target(new KeyStats(900, 400), 2 * PERIOD - 1, true)).isZero();
-        assertThat(policy.target(new KeyStats(901, 400), 2 * PERIOD, true)).isEqualTo(801);
-        assertThat(policy.target(new KeyStats(2_000, 801), 3 * PERIOD, false)).isZero();
+        assertThat(policy.target(retention, new KeyStats(400, -1), PERIOD - 1)).isZero();
+        assertThat(policy.target(retention, new KeyStats(500, -1), PERIOD)).isEqualTo(400);
+        assertThat(policy.target(retention, new KeyStats(900, 400), 2 * PERIOD - 1)).isZero();
+        assertThat(policy.target(retention, new KeyStats(901, 400), 2 * PERIOD)).isEqualTo(801);
     }
 
+    /// There is one revision per nanosecond.
     @Test
-    void theLeaderRetainsRevisionsForTheConfiguredTime() {
-        var policy = new CompactionPolicy(new Retention(100, EVER), PERIOD, 0);
-        var compactedAt = 0L;
-        for (var now = 0L; now < 1_000; now++) {
-            var target = policy.target(new KeyStats(now, -1), now, true);
-            if (target > 0) {
-                assertThat(now - target).isBetween(100L, 110L);
-                compactedAt = now;
-            }
-        }
-        assertThat(compactedAt).isGreaterThan(980);
-    }
-
-    @Test
-    void aNewLeaderKnowsTheAgeOfRevisions() {
-        var policy = new CompactionPolicy(new Retention(100, EVER), PERIOD, 0);
-        for (var now = 0L; now < 1_000; now++) {
-            assertThat(policy.target(new KeyStats(now, -1), now, false)).isZero();
+    void compactsByAgeTenTimesPerRetention() {
+        var now = new AtomicLong();
+        var policy = new CompactionPolicy(PERIOD, age -> Math.max(0, now.get() - age), 0);
+        var targets = new ArrayList<Long>();
+        while (now.incrementAndGet() <= 130) {
+            targets.add(
+                    policy.target(
+                            new Retention(100, EVER), new KeyStats(now.get(), -1), now.get()));
         }
 
-        assertThat(policy.target(new KeyStats(1_001, -1), 1_001, true)).isEqualTo(900);
+        assertThat(targets).filteredOn(target -> target > 0).containsExactly(10L, 20L, 30L);
     }
 }

@@ -76,6 +76,7 @@ public final class NoChangeWithoutPermission implements Property {
                     Command.ChangeMember _,
                     Command.BumpRevision _,
                     Command.StartTimeline _,
+                    Command.MarkTime _,
                     Command.DeclareLost _,
                     Command.RaiseVersion _ ->
                     true; // Only members propose these.

@@ -80,6 +80,7 @@ import java.util.stream.Stream;
 ///     forget     = member:number
 ///     rejectPuts = isRejecting:number                           1 or 0
 ///     raise      = version:number                               at least 1
+///     time       = revision:number after:number until:number
 ///     timeline   = id:number
 ///     lost       = count:number (start end)…                    each revision:number sub:number
 ///     auth       = change:1 text… [key:bytes end:bytes]         see `AuthChangeFormat`
@@ -126,6 +127,7 @@ public final class CommandFormat {
     static final int START_TIMELINE = 21;
     static final int REPLAY = 22;
     static final int DECLARE_LOST = 23;
+    static final int MARK_TIME = 24;
     static final int WITH_SESSION = 0x80;
     static final int WITH_TRACE = 0x40;
     static final int WITH_LIMITS = 0x20;
@@ -213,6 +215,11 @@ public final class CommandFormat {
             case RejectPuts(var isRejecting) ->
                     writeNumber(writer, REJECT_PUTS, isRejecting ? 1 : 0);
             case RaiseVersion(var version) -> writeNumber(writer, RAISE_VERSION, version);
+            case Command.MarkTime(var mark) -> {
+                writeNumber(writer, MARK_TIME, mark.revision());
+                writer.number(mark.afterMillis());
+                writer.number(mark.untilMillis());
+            }
             case StartTimeline(var id) -> writeNumber(writer, START_TIMELINE, id);
             case Command.DeclareLost(var ranges) -> {
                 writeNumber(writer, DECLARE_LOST, ranges.size());

@@ -42,6 +42,7 @@ import io.balsa.kv.store.model.RangeQuery.Span;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.WorkLimits;
+import io.balsa.kv.store.mvcc.RevisionTimes;
 import io.balsa.raft.core.MemberId;
 
 import java.nio.ByteBuffer;
@@ -89,7 +90,7 @@ public final class CommandReader {
     }
 
     private Command command(int kind) throws MalformedCommandException {
-        if (kind >= CommandFormat.COMPACT && kind <= CommandFormat.DECLARE_LOST) {
+        if (kind >= CommandFormat.COMPACT && kind <= CommandFormat.MARK_TIME) {
             return withoutSession(kind);
         }
         var sessionSerial = (kind & CommandFormat.WITH_SESSION) == 0 ? null : sessionSerial();
@@ -116,6 +117,8 @@ public final class CommandReader {
                     new SetQuota(member(), new Quota(number(), number(), isSet()));
             case CommandFormat.REJECT_PUTS -> new RejectPuts(isSet());
             case CommandFormat.RAISE_VERSION -> raiseVersion();
+            case CommandFormat.MARK_TIME ->
+                    new Command.MarkTime(new RevisionTimes.Mark(number(), number(), number()));
             case CommandFormat.START_TIMELINE -> new StartTimeline(number());
             case CommandFormat.DECLARE_LOST -> declareLost();
             case CommandFormat.PUBLISH_MEMBER -> new PublishMember(member(), text(), texts());

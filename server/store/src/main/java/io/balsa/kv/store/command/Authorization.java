@@ -67,6 +67,7 @@ public record Authorization(AuthState state, LeaseKeys leases) {
                     ChangeMember _,
                     BumpRevision _,
                     StartTimeline _,
+                    Command.MarkTime _,
                     Command.DeclareLost _,
                     RaiseVersion _ ->
                     null;

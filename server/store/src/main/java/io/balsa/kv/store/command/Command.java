@@ -9,6 +9,7 @@ import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.WorkLimits;
+import io.balsa.kv.store.mvcc.RevisionTimes;
 import io.balsa.raft.core.MemberId;
 
 import org.jspecify.annotations.Nullable;
@@ -105,6 +106,9 @@ public sealed interface Command {
     /// Raises the cluster version, which enables that version's commands and snapshot formats (see
     /// `KvStore.VERSION`). Proposed once all members support it. Irreversible.
     record RaiseVersion(int version) implements Command {}
+
+    /// Adds a mark to `KvStore.times`, unless its revision is marked already or does not exist.
+    record MarkTime(RevisionTimes.Mark mark) implements Command {}
 
     /// Sets `KvStore.timeline`, unless it is set. The id 0 clears it.
     record StartTimeline(long id) implements Command {}

@@ -7,6 +7,7 @@ import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.mvcc.HistorySize;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
+import io.balsa.kv.store.mvcc.RevisionTimes;
 import io.balsa.kv.store.session.Sessions;
 import io.balsa.raft.core.MemberId;
 
@@ -23,6 +24,7 @@ public record StateHeader(
         int clusterVersion,
         boolean rejectsPuts,
         long timeline,
+        RevisionTimes times,
         SortedMap<MemberId, Quota> quotas,
         SortedMap<MemberId, MemberAttributes> members,
         List<Sessions.Frozen> sessions,

@@ -14,6 +14,7 @@ import io.balsa.kv.store.model.VersionFormat;
 import io.balsa.kv.store.mvcc.HistorySize;
 import io.balsa.kv.store.mvcc.KeyVersion;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
+import io.balsa.kv.store.mvcc.RevisionTimes;
 import io.balsa.kv.store.session.SessionState;
 import io.balsa.kv.store.session.Sessions;
 import io.balsa.raft.core.MemberId;
@@ -99,12 +100,21 @@ final class StateReader {
                 clusterVersion,
                 (flags & StateWriter.REJECTS_PUTS) != 0,
                 (flags & StateWriter.HAS_TIMELINE) != 0 ? in.readLong() : 0,
+                times(),
                 quotas(),
                 members(),
                 sessions(),
                 leases(),
                 AuthStateFormat.read(data),
                 lost());
+    }
+
+    private RevisionTimes times() throws IOException {
+        var marks = new ArrayList<RevisionTimes.Mark>();
+        for (var left = in.readCount(); left > 0; left--) {
+            marks.add(new RevisionTimes.Mark(in.readLong(), in.readLong(), in.readLong()));
+        }
+        return new RevisionTimes(marks);
     }
 
     private LostChanges lost() throws IOException {

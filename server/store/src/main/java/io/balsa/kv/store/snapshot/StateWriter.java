@@ -31,6 +31,7 @@ import java.util.function.Consumer;
 ///     header = version u32, revision u64, compactedRevision u64, changesFrom u64
 ///              history sizes u32, each: lastEnd u64, bytes u64, indexBytes u64
 ///              clusterVersion u32, flags u8 (1: rejects puts, 2: has a timeline), [timeline u64]
+///              time marks u32, each: revision u64, afterMillis u64, untilMillis u64
 ///              quotas u32, each: member u64, bytes u64, indexBytes u64, isDiskFull u8
 ///              members u32, each: member u64, name, client URLs u32, each: URL
 ///                                 peer URLs u32, each: URL
@@ -52,7 +53,7 @@ import java.util.function.Consumer;
 /// numbers and metadata are in [VersionFormat]. A delta has the versions that were written or
 /// superseded after the revision that it continues.
 final class StateWriter {
-    static final int VERSION = 11;
+    static final int VERSION = 12;
     static final int REJECTS_PUTS = 1;
     static final int HAS_TIMELINE = 2;
 
@@ -104,6 +105,12 @@ final class StateWriter {
                 (header.rejectsPuts() ? REJECTS_PUTS : 0) | (hasTimeline ? HAS_TIMELINE : 0));
         if (hasTimeline) {
             data.writeLong(header.timeline());
+        }
+        data.writeInt(header.times().marks().size());
+        for (var mark : header.times().marks()) {
+            data.writeLong(mark.revision());
+            data.writeLong(mark.afterMillis());
+            data.writeLong(mark.untilMillis());
         }
         data.writeInt(header.quotas().size());
         for (var quota : header.quotas().entrySet()) {

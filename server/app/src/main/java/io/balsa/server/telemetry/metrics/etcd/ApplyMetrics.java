@@ -93,6 +93,7 @@ final class ApplyMetrics implements CommandListener {
             case Command.RaiseVersion _ -> "ClusterVersionSet";
             case Command.ChangeMember _ -> "ClusterMemberAttrSet";
             case Command.StartTimeline _ -> "TimelineStart";
+            case Command.MarkTime _ -> "TimeMark";
             case Command.DeclareLost _ -> "LossDeclare";
             case Command.SetQuota _ -> "QuotaSet";
             case Command.ChangeAuth _, Command.ExtendTokens _ -> "Auth";
