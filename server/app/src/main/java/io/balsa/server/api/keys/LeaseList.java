@@ -15,6 +15,9 @@ record LeaseList(Leases leases) implements HttpApi.Route {
     private static final int LEASES_MAX = 500;
     private static final int KEYS_MAX = 10;
 
+    /// Of all keys on a page.
+    private static final int KEY_BYTES_MAX = 1 << 20;
+
     @Override
     public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
         var id = request.parameter("id").orElse("");
@@ -32,19 +35,24 @@ record LeaseList(Leases leases) implements HttpApi.Route {
                 200,
                 body -> {
                     var list = body.put("total", some.total()).putArray("leases");
-                    some.leases()
-                            .forEach((id, lease) -> {
-                                var each =
-                                        list.addObject()
-                                                .put("id", Long.toString(id))
-                                                .put("ttl_ms", lease.ttlMillis())
-                                                .put("remaining_ms", lease.remainingMillis())
-                                                .put("more", lease.keys().size() > KEYS_MAX);
-                                var keys = each.putArray("keys");
-                                lease.keys().stream()
-                                        .limit(KEYS_MAX)
-                                        .forEach(key -> keys.add(key.array()));
-                            });
+                    var bytesLeft = KEY_BYTES_MAX;
+                    for (var entry : some.leases().entrySet()) {
+                        var lease = entry.getValue();
+                        var each =
+                                list.addObject()
+                                        .put("id", Long.toString(entry.getKey()))
+                                        .put("ttl_ms", lease.ttlMillis())
+                                        .put("remaining_ms", lease.remainingMillis());
+                        var keys = each.putArray("keys");
+                        for (var key : lease.keys()) {
+                            if (keys.size() == KEYS_MAX || key.size() > bytesLeft) {
+                                break;
+                            }
+                            bytesLeft -= key.size();
+                            keys.add(key.array());
+                        }
+                        each.put("more", lease.keys().size() > keys.size());
+                    }
                 });
     }
 }

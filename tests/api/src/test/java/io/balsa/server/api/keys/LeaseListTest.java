@@ -41,4 +41,19 @@ class LeaseListTest {
         assertThat(http.json(server, "/leases?id=8").findValuesAsText("id")).containsExactly("8");
         assertThat(http.get(server, "/leases?offset=-1")).startsWith("400 ");
     }
+
+    @Test
+    void aPageHasAtMostAMebibyteOfKeys() {
+        var server = members.alone();
+        http.postJson(server, "/v3/lease/grant", "{'TTL':600,'ID':7}");
+        for (var key = 10; key < 15; key++) {
+            var longKey = "YWFh".repeat(100_000) + "YW" + key;
+            http.postJson(server, "/v3/kv/put", "{'key':'%s','lease':7}".formatted(longKey));
+        }
+
+        var lease = http.json(server, "/leases").get("leases").get(0);
+
+        assertThat(lease.get("keys").size()).isEqualTo(3);
+        assertThat(lease.get("more").asBoolean()).isTrue();
+    }
 }
