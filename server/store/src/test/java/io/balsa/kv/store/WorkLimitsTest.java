@@ -2,11 +2,15 @@ package io.balsa.kv.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.stream.Collectors.toCollection;
+
 import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.Compare.Relation;
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
@@ -35,6 +39,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The cost limits of requests, on which all members agree, whichever computes the response.
@@ -44,6 +51,7 @@ class WorkLimitsTest {
 
     private static final RangeQuery LATEST =
             RangeQuery.of(KeyRange.ALL).sorted(SortBy.MOD_REVISION, Order.DESCENDING).limited(1);
+    private static final RangeQuery ALL = RangeQuery.of(KeyRange.ALL);
     private static final Put PUT = new Put(Bytes.of("a"), Bytes.of("b"), false);
 
     private final KvStore store = filled();
@@ -80,6 +88,62 @@ class WorkLimitsTest {
         }
         assertThat(deferred).as("deferred responses").isGreaterThan(50);
         assertThat(rejected).as("commands over a limit").isGreaterThan(50);
+    }
+
+    @Test
+    void aLargeRangeSeesTheWritesBeforeItEvenIfTheyAreCompactedBeforeItIsComputed() {
+        for (var seed = 0; seed < 20; seed++) {
+            var random = new SplittableRandom(seed);
+            var store = filled();
+            var keys = new TreeSet<>(keysOf(store.read(ALL, WorkLimits.DEFAULT).result()));
+            var operations = new ArrayList<Operation>();
+            var expected = new ArrayList<List<Bytes>>();
+            var starts =
+                    IntStream.range(0, KEYS / 10).boxed().collect(toCollection(ArrayList::new));
+            Collections.shuffle(starts, random);
+            for (var start : starts.subList(0, 20)) {
+                var key = Bytes.of("a%03d%s".formatted(start, random.nextBoolean() ? "0" : "0+"));
+                if (random.nextBoolean()) {
+                    operations.add(new Put(key, key, false));
+                    keys.add(key);
+                } else {
+                    var end = Bytes.of("a%03d0".formatted(start + 1));
+                    operations.add(new DeleteRange(new KeyRange(key, end), false));
+                    keys.subSet(key, end).clear();
+                }
+                operations.add(ALL);
+                expected.add(List.copyOf(keys));
+            }
+
+            var lazy =
+                    apply(store, CommandFormat.encode(new Txn(List.of(), operations, List.of())));
+            apply(store, CommandFormat.encode(new DeleteRange(KeyRange.ALL, false)));
+            apply(store, CommandFormat.encode(new Command.Compact(store.revision())));
+
+            assertThat(lazy).isInstanceOf(LazyResult.Postponed.class);
+            assertThat(((TxnResult) lazy.result()).results())
+                    .filteredOn(RangeResult.class::isInstance)
+                    .map(WorkLimitsTest::keysOf)
+                    .isEqualTo(expected);
+        }
+    }
+
+    private static List<Bytes> keysOf(KvResult range) {
+        return ((RangeResult) range).keyValues().stream().map(KeyValue::key).toList();
+    }
+
+    /// Each search of the history compares them.
+    @Test
+    void longKeysCostMoreToReadAtAnEarlierRevision() {
+        var prefix = "long/" + "k".repeat(100_000);
+        for (var i = 0; i < 20; i++) {
+            apply(new Put(Bytes.of(prefix + i % 10), Bytes.EMPTY, false), WorkLimits.DEFAULT);
+        }
+        var past = RangeQuery.of(KeyRange.prefix(Bytes.of("long/"))).at(store.revision() - 10);
+
+        assertThat(store.read(past, WorkLimits.DEFAULT)).isInstanceOf(LazyResult.Deferred.class);
+        assertThat(apply(txn(past, 1), new WorkLimits(1_000)))
+                .isEqualTo(new Rejected(store.revision(), Problem.TOO_MANY_KEYS));
     }
 
     /// Also if the transaction's own writes make that revision historical.

@@ -179,7 +179,7 @@ public final class ReplicatedStore {
         return trace == null ? response : response.whenComplete((_, failure) -> trace.end(failure));
     }
 
-    private static void deliver(
+    private void deliver(
             CallerContext caller,
             Applied<LazyResult> applied,
             CompletableFuture<StoreResult> response) {
@@ -188,7 +188,7 @@ public final class ReplicatedStore {
             return;
         }
         var _ =
-                caller.compute(() -> StoreResult.compute(applied.result()))
+                caller.compute(() -> StoreResult.compute(viewed(caller, applied.result())))
                         .whenComplete((result, failure) -> {
                             if (failure != null) {
                                 response.completeExceptionally(RequestFailure.afterWrite(failure));
@@ -206,6 +206,13 @@ public final class ReplicatedStore {
                                                 caller.runtime().background());
                             }
                         });
+    }
+
+    /// Blocks, on a worker.
+    private LazyResult viewed(CallerContext caller, LazyResult result) throws Exception {
+        return result instanceof LazyResult.Postponed(var view)
+                ? caller.await(queryAsCluster(_ -> view.get(), Consistency.LOCAL))
+                : result;
     }
 
     /// Executes a range query or a read-only transaction.

@@ -3,6 +3,7 @@ package io.balsa.kv.store.auth;
 import static java.util.Collections.unmodifiableSortedMap;
 
 import io.balsa.kv.store.auth.Permission.Access;
+import io.balsa.kv.store.index.KeySet;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 

@@ -34,6 +34,9 @@ public final class ValueLoading {
     /// The result with its values if they are few and cached. Otherwise a deferred result, which
     /// loads them if it [#isLoadable]. Never reads the disk itself.
     public static LazyResult of(LazyResult lazy) {
+        if (lazy instanceof LazyResult.Postponed(var view)) {
+            return new LazyResult.Postponed(() -> of(view.get()));
+        }
         if (lazy instanceof KvResult result && count(result) <= KeyValueList.OBJECTS_MAX) {
             var bytes = valueBytes(result);
             var cached =

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 public record HistoricalKeyValues(
         LatestKeyValues latest, History.View history, long revision, WorkBudget budget)
         implements OrderedKeyValues {
+    /// The history is searched by comparing keys. This many bytes of one count as another key.
+    private static final int KEY_BYTES = 256;
 
     @Override
     public @Nullable KeyValue get(Bytes key) {
@@ -58,9 +60,13 @@ public record HistoricalKeyValues(
         return bytes[0];
     }
 
-    /// A cheap upper bound on the number of keys in a range.
-    public long countMax(KeyRange keys) {
-        return latest.count(keys) + history.countMax(keys);
+    /// A cheap upper bound on what a scan of a range is charged.
+    public long costMax(KeyRange keys) {
+        return (latest.count(keys) + history.countMax(keys)) * cost(history.longestKeyBytes());
+    }
+
+    private static int cost(int keyBytes) {
+        return 1 + keyBytes / KEY_BYTES;
     }
 
     @Override
@@ -73,7 +79,7 @@ public record HistoricalKeyValues(
     /// The next version that was visible at the revision, or null at the end.
     private @Nullable KeyValue next(History.View.Cursor ended) {
         for (var keyValue = ended.next();
-                keyValue != null && budget.chargeKeys(1);
+                keyValue != null && budget.chargeKeys(cost(keyValue.key().size()));
                 keyValue = ended.next()) {
             if (wasThere(keyValue)) {
                 return keyValue;
@@ -100,9 +106,10 @@ public record HistoricalKeyValues(
             while (continues && next != null && next.key().compareTo(keyValue.key()) <= 0) {
                 emitNext(next);
             }
+            var compared = next == null ? 0 : Math.min(next.key().size(), keyValue.key().size());
             continues =
                     continues
-                            && budget.chargeKeys(1)
+                            && budget.chargeKeys(cost(compared))
                             && (!wasThere(keyValue) || visitor.visit(keyValue));
             return continues;
         }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// The superseded versions of keys (overwritten or deleted), ordered by key and then by revision. A
 /// version's *end* is the revision that superseded it. Their values are on disk.
@@ -40,15 +41,21 @@ public final class History {
 
     private boolean mustSweepAgain;
 
+    /// Of any version that was ever added.
+    private final AtomicInteger longestKeyBytes = new AtomicInteger();
+
     History(ValueSource values, StoreCounters counters) {
         this.counters = counters;
         this.values = values;
-        this.now = new View(chunks, values);
+        this.now = new View(chunks, values, longestKeyBytes);
     }
 
     /// Adds a version that was superseded at `end`, later than all others of its key.
     void add(KeyValue keyValue, long end) {
         frozen = null;
+        if (keyValue.key().size() > longestKeyBytes.get()) {
+            longestKeyBytes.set(keyValue.key().size());
+        }
         if (chunks.isEmpty()) {
             chunks.add(new HistoryChunk(generation));
             firstKeys.add(keyValue.key().array());
@@ -133,7 +140,7 @@ public final class History {
     /// A point-in-time view. Cheap, and readable on any thread.
     View freeze() {
         if (frozen == null) {
-            frozen = new View(List.copyOf(chunks), values);
+            frozen = new View(List.copyOf(chunks), values, longestKeyBytes);
             generation++;
         }
         return frozen;
@@ -171,10 +178,17 @@ public final class History {
     public static final class View {
         private final List<HistoryChunk> chunks;
         private final ValueSource values;
+        private final AtomicInteger longestKeyBytes;
 
-        private View(List<HistoryChunk> chunks, ValueSource values) {
+        private View(List<HistoryChunk> chunks, ValueSource values, AtomicInteger longestKeyBytes) {
             this.chunks = chunks;
             this.values = values;
+            this.longestKeyBytes = longestKeyBytes;
+        }
+
+        /// An upper bound on the size of its keys.
+        int longestKeyBytes() {
+            return longestKeyBytes.get();
         }
 
         /// The versions of the keys in a range that end after `revision`.
@@ -212,11 +226,7 @@ public final class History {
             var from = indexOfChunk(keys.key(), 0);
             var last = keys.isSingle() ? keys.key() : keys.end();
             var to = keys.isUnbounded() ? chunks.size() - 1 : indexOfChunk(last, Long.MAX_VALUE);
-            var count = 0L;
-            for (var i = from; i <= to; i++) {
-                count += chunks.get(i).size();
-            }
-            return count;
+            return chunks.get(from).size() + (long) (to - from) * HistoryChunk.VERSIONS_MAX;
         }
 
         /// The chunk that holds, or would hold, the version of `key` that ended at `end`.

@@ -14,7 +14,7 @@ import java.util.Arrays;
 /// key's array is shared with the index, and listed once per chunk. So another version of a key
 /// changes no reference, which the garbage collector would have to trace.
 final class HistoryChunk {
-    private static final int VERSIONS_MAX = 128;
+    static final int VERSIONS_MAX = 128;
 
     /// The arrays grow by little, because most chunks stop growing long before they are full.
     private static final int VERSIONS_STEP = 16;

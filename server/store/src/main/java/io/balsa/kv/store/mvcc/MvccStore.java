@@ -1,6 +1,7 @@
 package io.balsa.kv.store.mvcc;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElseGet;
 
 import io.balsa.kv.store.files.Checkpoint;
 import io.balsa.kv.store.files.RevisionFiles;
@@ -23,7 +24,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// The multi-version key space: the key-values and changes of every revision since the last
 /// compaction.
@@ -60,6 +63,9 @@ public final class MvccStore implements LeaseCommands.Keys {
 
     /// The memory of the bytes of the latest keys.
     private long keyBytes;
+
+    /// Gets a view before history is dropped; null unless [#laterView] was called since.
+    private @Nullable AtomicReference<@Nullable ReadView> keptView;
 
     /// The last key that a restore found in the index.
     private Bytes restoredKey = Bytes.EMPTY;
@@ -212,6 +218,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     /// Makes `revision` the oldest readable revision. Cheap, because later commits free the memory
     /// incrementally, and the disk space is freed in the background.
     public void compact(long revision) {
+        keepView();
         compactedRevision = revision;
         compactHistory();
         log.compact(
@@ -229,6 +236,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     ///
     /// @throws UncheckedIOException if the disk fails
     public void skipTo(long later) {
+        keepView();
         skipFilesTo(later);
         continueAt(new Revisions(later, later, later));
     }
@@ -271,6 +279,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     ///
     /// @throws UncheckedIOException if the disk fails
     public void replayCompacted(List<KeyValue> replayed, long last) {
+        keepView();
         var written = revision;
         for (var change : replayed) {
             if (change.modRevision() > written && !changes.isEmpty()) {
@@ -324,6 +333,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     /// Empties the index, to restore it. Readers of the [KeyChangeLog] see the old content until
     /// [#finishRestore].
     public void beginRestore() {
+        keepView();
         files.onIndexFreed(keyAndHistoryHeapBytes());
         leases.clear();
         latest.clear();
@@ -474,11 +484,31 @@ public final class MvccStore implements LeaseCommands.Keys {
 
     /// A live read view, for this thread only.
     public ReadView now() {
-        return new ReadView(latest, history.now(), revision(), compactedRevision);
+        return new ReadView(
+                latest, history.now(), revision(), compactedRevision, keyAndHistoryHeapBytes());
     }
 
     /// A point-in-time read view. Cheap, and readable on any thread.
     public ReadView freeze() {
-        return new ReadView(latest.freeze(), history.freeze(), revision(), compactedRevision);
+        return new ReadView(
+                latest.freeze(),
+                history.freeze(),
+                revision(),
+                compactedRevision,
+                keyAndHistoryHeapBytes());
+    }
+
+    /// Takes a view later, on this thread, in which all revisions are readable that are now.
+    public Supplier<ReadView> laterView() {
+        var kept = keptView != null ? keptView : new AtomicReference<@Nullable ReadView>();
+        keptView = kept;
+        return () -> requireNonNullElseGet(kept.get(), this::freeze);
+    }
+
+    private void keepView() {
+        if (keptView != null) {
+            keptView.set(freeze());
+            keptView = null;
+        }
     }
 }

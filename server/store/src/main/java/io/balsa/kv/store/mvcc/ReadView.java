@@ -16,8 +16,13 @@ import java.util.function.Consumer;
 ///
 /// @param revision the revision of the latest change
 /// @param compactedRevision the oldest readable revision
+/// @param indexBytes the memory of its keys and its history, which is the same on all members
 public record ReadView(
-        LatestKeyValues latest, History.View history, long revision, long compactedRevision) {
+        LatestKeyValues latest,
+        History.View history,
+        long revision,
+        long compactedRevision,
+        long indexBytes) {
 
     /// Why a range query outside a transaction must be rejected, or null.
     public @Nullable Problem problem(RangeQuery query) {

@@ -1,5 +1,6 @@
 package io.balsa.kv.store.txn;
 
+import io.balsa.kv.store.index.KeySet;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.DeleteRange;
@@ -14,6 +15,7 @@ import java.util.List;
 record NeededValues(ReadView view) {
     /// @throws ValueUnavailableException if one cannot be read
     void load(List<Operation> path) {
+        var deleted = new KeySet(List.of());
         for (var operation : path) {
             switch (operation) {
                 case Put(var key, var value, _, var previous) when value == null || previous -> {
@@ -22,8 +24,15 @@ record NeededValues(ReadView view) {
                         var _ = old.loaded();
                     }
                 }
-                case DeleteRange(var keys, var previous) when previous ->
-                        view.latest().scan(keys, NeededValues::checkNotLost);
+                case DeleteRange(var keys, var previous) when previous && !keys.isEmpty() -> {
+                    deleted.forEachGap(
+                            keys,
+                            gap -> {
+                                view.latest().scan(gap, NeededValues::checkNotLost);
+                                return true;
+                            });
+                    deleted.add(keys);
+                }
                 default -> {}
             }
         }

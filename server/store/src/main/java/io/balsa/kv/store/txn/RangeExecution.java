@@ -14,7 +14,6 @@ import io.balsa.kv.store.model.RangeQuery.SortBy;
 import io.balsa.kv.store.mvcc.HistoricalKeyValues;
 import io.balsa.kv.store.mvcc.WorkBudget;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -26,28 +25,22 @@ final class RangeExecution {
 
     private RangeExecution() {}
 
-    /// A cheap upper bound on the keys that a query reads. Bytes that are compared count as keys
-    /// too.
+    /// A cheap upper bound on the keys that a query reads.
     static long keysToRead(OrderedKeyValues keyValues, RangeQuery query) {
         if (keyValues instanceof HistoricalKeyValues past) {
             // Keys are counted first and then returned. Their sizes are not known in advance.
-            var keys = query.keys().isSingle() ? 1 : 1 + 2 * past.countMax(query.keys());
-            return keys + (sortsBytes(query) ? QueryExecution.QUICK_KEYS_MAX : 0);
+            var keys = query.keys().isSingle() ? 1 : 1 + 2 * past.costMax(query.keys());
+            return keys + (sortsValues(query) ? QueryExecution.QUICK_KEYS_MAX : 0);
         }
-        var keys = keysToVisit(keyValues, query);
-        if (!sortsBytes(query)) {
-            return keys;
-        }
-        var bytes = query.projection() == Projection.COUNT ? 0 : keyValues.bytes(query.keys());
         // Sorting by value may read the disk, so it is never quick.
-        var reads = query.sort().by() == SortBy.VALUE ? QueryExecution.QUICK_KEYS_MAX : 0;
-        return keys + bytes / ChosenBranch.KEY_BYTES + reads;
+        return keysToVisit(keyValues, query)
+                + (sortsValues(query) ? QueryExecution.QUICK_KEYS_MAX : 0);
     }
 
-    private static boolean sortsBytes(RangeQuery query) {
-        var sort = query.sort();
-        return !query.keys().isSingle()
-                && (sort.by() == SortBy.VALUE || (sort.by() == SortBy.KEY && !isInKeyOrder(sort)));
+    private static boolean sortsValues(RangeQuery query) {
+        return query.sort().by() == SortBy.VALUE
+                && !query.keys().isSingle()
+                && query.projection() != Projection.COUNT;
     }
 
     private static long keysToVisit(OrderedKeyValues keyValues, RangeQuery query) {
@@ -80,9 +73,7 @@ final class RangeExecution {
     /// Sorting by value reads the values. Returns false if `budget` is exhausted.
     private static boolean chargeForSorting(
             OrderedKeyValues keyValues, RangeQuery query, WorkBudget budget) {
-        return query.sort().by() != SortBy.VALUE
-                || !sortsBytes(query)
-                || query.projection() == Projection.COUNT
+        return !sortsValues(query)
                 || budget.chargeKeys(keyValues.bytes(query.keys()) / ChosenBranch.READ_BYTES);
     }
 
@@ -140,31 +131,39 @@ final class RangeExecution {
                     }
                     return found.size() <= limit && budget.chargeKeys(1);
                 });
-        return isInKeyOrder(query.sort()) ? found : found.sorted(order(query.sort()));
+        return query.sort().by() != SortBy.KEY
+                ? found.sorted(order(query.sort()))
+                : isInKeyOrder(query.sort()) ? found : found.reversed();
     }
+
+    /// @param position in key order. Sorting compares no keys, which may be very long
+    private record Candidate(KeyValue keyValue, long position) {}
 
     /// The first `limit + 1` key-values in the requested order, selected with a bounded heap.
     private static List<KeyValue> best(
             OrderedKeyValues keyValues, RangeQuery query, long limit, WorkBudget budget) {
-        var order = order(query.sort());
-        var best = new PriorityQueue<KeyValue>(order.reversed());
+        var byPosition = Comparator.comparingLong(Candidate::position);
+        var order =
+                query.sort().by() == SortBy.KEY
+                        ? byPosition.reversed()
+                        : Comparator.comparing(Candidate::keyValue, order(query.sort()))
+                                .thenComparing(byPosition);
+        var best = new PriorityQueue<Candidate>(order.reversed());
+        var position = new long[1];
         keyValues.scan(
                 query.keys(),
                 keyValue -> {
+                    var next = new Candidate(keyValue, position[0]++);
                     if (query.filter().passes(keyValue)
-                            && (best.size() <= limit
-                                    || order.compare(keyValue, best.element()) < 0)) {
+                            && (best.size() <= limit || order.compare(next, best.element()) < 0)) {
                         if (best.size() > limit) {
                             best.remove();
                         }
-                        best.add(keyValue);
+                        best.add(next);
                     }
                     return budget.chargeKeys(1);
                 });
-        var found = new ArrayList<KeyValue>(best);
-        found.sort(order);
-
-        return found;
+        return best.stream().sorted(order).map(Candidate::keyValue).toList();
     }
 
     /// When the limit applies before sorting, etcd sorts `limit + 1` keys, and so does Balsa.
@@ -178,17 +177,16 @@ final class RangeExecution {
         return sort.by() == SortBy.KEY && sort.order() != Order.DESCENDING;
     }
 
-    /// Ties are broken by ascending key.
+    /// Ties stay in key order.
     private static Comparator<KeyValue> order(Sort sort) {
         Comparator<KeyValue> ascending =
                 switch (sort.by()) {
-                    case KEY -> Comparator.comparing(KeyValue::key);
+                    case KEY -> throw new IllegalArgumentException("keys are in order already");
                     case VERSION -> Comparator.comparingLong(KeyValue::version);
                     case CREATE_REVISION -> Comparator.comparingLong(KeyValue::createRevision);
                     case MOD_REVISION -> Comparator.comparingLong(KeyValue::modRevision);
                     case VALUE -> new ValuePrefixes()::compare;
                 };
-        var order = sort.order() == Order.DESCENDING ? ascending.reversed() : ascending;
-        return order.thenComparing(KeyValue::key);
+        return sort.order() == Order.DESCENDING ? ascending.reversed() : ascending;
     }
 }

@@ -1,5 +1,6 @@
 package io.balsa.kv.store.txn;
 
+import io.balsa.kv.store.index.KeySet;
 import io.balsa.kv.store.index.OrderedKeyValues;
 import io.balsa.kv.store.index.OrderedKeyValues.Visitor;
 import io.balsa.kv.store.model.Bytes;
@@ -27,17 +28,18 @@ import io.balsa.kv.store.mvcc.WorkBudget;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 
-/// Rebuilds the response to an operation that has been executed, from its [Outcome] and the
-/// history. Only key-values in the response need the history, so most responses outlast a
-/// compaction.
+/// Builds the response to an operation that has been executed, from the history: the large ranges
+/// of a transaction, or all of it for a retry, from its [Outcome]. Only key-values in the response
+/// need the history, so most responses to retries outlast a compaction.
 public final class RebuiltResponse {
     /// A read of an earlier revision visits keys that one of the latest can skip.
     private static final int COST_FACTOR = 4;
@@ -49,16 +51,63 @@ public final class RebuiltResponse {
 
     // What the operation has written so far.
     private final SortedSet<Bytes> puts = new TreeSet<>();
-    private final List<KeyRange> deletions = new ArrayList<>();
+    private final KeySet deletions = new KeySet(List.of());
+    private boolean hasWritten;
 
     private boolean isCompacted;
 
-    private RebuiltResponse(ReadView view, Outcome outcome, WorkLimits limits) {
+    private RebuiltResponse(ReadView view, long before, List<Long> numbers, WorkBudget budget) {
         this.view = view;
-        this.before = outcome.before();
-        this.numbers = outcome.numbers().iterator();
-        var keys = Math.min(limits.transactionKeysMax(), Long.MAX_VALUE / COST_FACTOR);
-        this.budget = new WorkBudget(COST_FACTOR * keys);
+        this.before = before;
+        this.numbers = numbers.iterator();
+        this.budget = budget;
+    }
+
+    /// `result`, with the key-values of its `postponed` ranges. Their cost has been checked.
+    static LazyResult completing(
+            Operation operation,
+            long before,
+            KvResult result,
+            Set<KvResult> postponed,
+            MvccStore store) {
+        return later(
+                store,
+                view ->
+                        new RebuiltResponse(view, before, List.of(), WorkBudget.unlimited())
+                                .complete(operation, result, postponed));
+    }
+
+    private static LazyResult later(MvccStore store, Function<ReadView, KvResult> build) {
+        var laterView = store.laterView();
+        return new LazyResult.Postponed(() -> {
+            var view = laterView.get();
+            return new LazyResult.Deferred(() -> build.apply(view));
+        });
+    }
+
+    private KvResult complete(Operation operation, KvResult result, Set<KvResult> postponed) {
+        switch (operation) {
+            case Put put -> puts.add(put.key());
+            case DeleteRange delete when ((DeleteResult) result).deleted() > 0 ->
+                    deletions.add(delete.keys());
+            case RangeQuery query when postponed.contains(result) -> {
+                var keyValues =
+                        query.revision() > 0
+                                ? view.at(query, budget)
+                                : new Written(budget, ((RangeResult) result).count());
+                return RangeExecution.executeInTxn(keyValues, query, result.revision(), budget);
+            }
+            case Txn(_, var success, var failure) -> {
+                var txn = (TxnResult) result;
+                var results = new ArrayList<KvResult>();
+                for (var each : txn.succeeded() ? success : failure) {
+                    results.add(complete(each, txn.results().get(results.size()), postponed));
+                }
+                return new TxnResult(txn.revision(), txn.succeeded(), results);
+            }
+            case DeleteRange _, RangeQuery _ -> {}
+        }
+        return result;
     }
 
     /// The response to a retry. Only the member whose client waits for it computes it.
@@ -69,14 +118,18 @@ public final class RebuiltResponse {
         } else if (outcome.problem() != null) {
             return new Rejected(outcome.before(), outcome.problem());
         }
-        var view = store.freeze();
-        return new LazyResult.Deferred(() -> {
-            var rebuild = new RebuiltResponse(view, outcome, limits);
-            var result = rebuild.run(operation);
-            return rebuild.isCompacted || rebuild.budget.problem() != null
-                    ? new Rejected(result.revision(), Problem.RESPONSE_GONE)
-                    : result;
-        });
+        var keys = Math.min(limits.transactionKeysMax(), Long.MAX_VALUE / COST_FACTOR);
+        return later(
+                store,
+                view -> {
+                    var budget = new WorkBudget(COST_FACTOR * keys);
+                    var rebuild =
+                            new RebuiltResponse(view, outcome.before(), outcome.numbers(), budget);
+                    var result = rebuild.run(operation);
+                    return rebuild.isCompacted || rebuild.budget.problem() != null
+                            ? new Rejected(result.revision(), Problem.RESPONSE_GONE)
+                            : result;
+                });
     }
 
     private KvResult run(Operation operation) {
@@ -98,15 +151,16 @@ public final class RebuiltResponse {
     }
 
     private long revision() {
-        return puts.isEmpty() && deletions.isEmpty() ? before : before + 1;
+        return hasWritten ? before + 1 : before;
     }
 
     private PutResult put(Put put) {
         var previous =
                 put.previous() && isReadable(before)
-                        ? new Written(WorkBudget.unlimited()).get(put.key())
+                        ? new Written(WorkBudget.unlimited(), -1).get(put.key())
                         : null;
         puts.add(put.key());
+        hasWritten = true;
         return new PutResult(revision(), previous);
     }
 
@@ -115,9 +169,10 @@ public final class RebuiltResponse {
         var previous = new KeyValueList();
         if (count > 0) {
             if (delete.previous() && isReadable(before)) {
-                new Written(WorkBudget.unlimited()).scan(delete.keys(), previous::add);
+                new Written(WorkBudget.unlimited(), -1).scan(delete.keys(), previous::add);
             }
             deletions.add(delete.keys());
+            hasWritten = true;
         }
         return new DeleteResult(revision(), count, previous);
     }
@@ -126,7 +181,7 @@ public final class RebuiltResponse {
         if (!isReadable(query.revision() > 0 ? query.revision() : before)) {
             return new RangeResult(revision(), List.of(), false, 0);
         }
-        var keyValues = query.revision() > 0 ? view.at(query, budget) : new Written(budget);
+        var keyValues = query.revision() > 0 ? view.at(query, budget) : new Written(budget, -1);
         return RangeExecution.executeInTxn(keyValues, query, revision(), budget);
     }
 
@@ -141,7 +196,13 @@ public final class RebuiltResponse {
         private final OrderedKeyValues earlier;
         private final OrderedKeyValues later;
 
-        Written(WorkBudget budget) {
+        private final WorkBudget budget;
+        private final long knownCount;
+
+        /// @param knownCount of the one range that is read; negative if it is unknown
+        Written(WorkBudget budget, long knownCount) {
+            this.budget = budget;
+            this.knownCount = knownCount;
             var all = RangeQuery.of(KeyRange.ALL);
             earlier = view.at(all.at(before), budget);
             later = view.at(all.at(before + 1), budget);
@@ -153,11 +214,14 @@ public final class RebuiltResponse {
         }
 
         private boolean isDeleted(Bytes key) {
-            return deletions.stream().anyMatch(keys -> keys.contains(key));
+            return deletions.contains(KeyRange.of(key));
         }
 
         @Override
         public long count(KeyRange keys) {
+            if (knownCount >= 0) {
+                return knownCount;
+            }
             var count = new long[1];
             scan(keys, _ -> ++count[0] > 0);
             return count[0];
@@ -172,29 +236,48 @@ public final class RebuiltResponse {
 
         @Override
         public void scan(KeyRange keys, Visitor visitor) {
-            var own = new ArrayDeque<KeyValue>();
-            puts.stream()
-                    .filter(keys::contains)
-                    .map(later::get)
-                    .filter(Objects::nonNull)
-                    .forEach(own::add);
-            var continues = new boolean[] {true};
-            earlier.scan(
+            var own =
+                    puts.tailSet(keys.key()).stream()
+                            .takeWhile(key -> keys.contains(key) && budget.chargeKeys(1))
+                            .map(later::get)
+                            .filter(Objects::nonNull)
+                            .iterator();
+            var merge = new Merge(own, visitor);
+            deletions.forEachGap(
                     keys,
-                    keyValue -> {
-                        var key = keyValue.key();
-                        while (continues[0]
-                                && !own.isEmpty()
-                                && own.getFirst().key().compareTo(key) <= 0) {
-                            continues[0] = visitor.visit(own.removeFirst());
-                        }
-                        if (continues[0] && !puts.contains(key) && !isDeleted(key)) {
-                            continues[0] = visitor.visit(keyValue);
-                        }
-                        return continues[0];
+                    gap -> {
+                        earlier.scan(gap, merge);
+                        return merge.continues && budget.chargeKeys(1);
                     });
-            while (continues[0] && !own.isEmpty()) {
-                continues[0] = visitor.visit(own.removeFirst());
+            merge.visitOwnUpTo(null);
+        }
+    }
+
+    /// Visits the operation's own puts among the earlier key-values, and in place of them.
+    private final class Merge implements OrderedKeyValues.Visitor {
+        private final Iterator<KeyValue> own;
+        private final OrderedKeyValues.Visitor visitor;
+        private @Nullable KeyValue next;
+        private boolean continues = true;
+
+        Merge(Iterator<KeyValue> own, OrderedKeyValues.Visitor visitor) {
+            this.own = own;
+            this.visitor = visitor;
+            this.next = own.hasNext() ? own.next() : null;
+        }
+
+        @Override
+        public boolean visit(KeyValue earlier) {
+            visitOwnUpTo(earlier.key());
+            continues = continues && (puts.contains(earlier.key()) || visitor.visit(earlier));
+            return continues;
+        }
+
+        /// @param key null for all
+        void visitOwnUpTo(@Nullable Bytes key) {
+            while (continues && next != null && (key == null || next.key().compareTo(key) <= 0)) {
+                continues = visitor.visit(next);
+                next = own.hasNext() ? own.next() : null;
             }
         }
     }

@@ -2,6 +2,7 @@ package io.balsa.kv.store.txn;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.ValueAddress;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,14 +18,14 @@ final class ValuePrefixes {
     private static final int ENTRIES_MAX = 12_000;
 
     /// The least recently used comes first.
-    private @Nullable SequencedMap<Bytes, Bytes> prefixes;
+    private @Nullable SequencedMap<ValueAddress, Bytes> prefixes;
 
     /// Whether comparing the value with `operand` may have to read all of it. The result does not
     /// depend on the cache, so it is the same on all members.
     boolean mayRead(KeyValue keyValue, Bytes operand) {
         return operand.size() >= PREFIX_BYTES
                 || prefixes == null
-                || !prefixes.containsKey(keyValue.key());
+                || !prefixes.containsKey(ValueAddress.of(keyValue));
     }
 
     /// All key-values must be of the same revision of the store.
@@ -45,14 +46,14 @@ final class ValuePrefixes {
         if (prefixes == null) {
             prefixes = new LinkedHashMap<>(16, 0.75f, true);
         }
-        var prefix = prefixes.get(keyValue.key());
+        var prefix = prefixes.get(ValueAddress.of(keyValue));
         if (prefix == null) {
             var value = keyValue.value();
             prefix =
                     value.size() <= PREFIX_BYTES
                             ? value
                             : Bytes.copyOf(value.buffer().limit(PREFIX_BYTES));
-            prefixes.put(keyValue.key(), prefix);
+            prefixes.put(ValueAddress.of(keyValue), prefix);
             if (prefixes.size() > ENTRIES_MAX) {
                 prefixes.pollFirstEntry();
             }

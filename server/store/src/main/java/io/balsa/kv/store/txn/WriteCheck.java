@@ -23,6 +23,8 @@ import java.util.function.LongPredicate;
 ///
 /// @param isLive whether the lease with this id exists and is not revoked
 public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits) {
+    /// Finding the ends of a range, and counting it, costs a key for each this many bytes of index.
+    private static final long SEEK_BYTES = 128 << 10;
 
     /// Why a command would be rejected, or null.
     ///
@@ -65,11 +67,16 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits)
     /// @param newKeys how many keys each compared range may gain before the command is applied
     public long keysMax(Operation command, long newKeys) {
         return switch (command) {
-            case Put _, DeleteRange _ -> 1;
+            case Put _ -> 1;
+            case DeleteRange(var keys, var previous) ->
+                    seekCost(keys) + (previous ? view.latest().count(keys) : 0);
             case RangeQuery query -> {
                 var keys = RangeExecution.keysToRead(view.at(query, WorkBudget.unlimited()), query);
                 // Only the caller's member computes a large result.
-                yield query.revision() <= 0 ? Math.min(keys, QueryExecution.QUICK_KEYS_MAX) : keys;
+                yield seekCost(query.keys())
+                        + (query.revision() <= 0
+                                ? Math.min(keys, QueryExecution.QUICK_KEYS_MAX)
+                                : keys);
             }
             case Txn(var compares, var success, var failure) ->
                     compares.stream()
@@ -79,6 +86,13 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits)
                                     .sum()
                             + Math.max(keysMax(success, newKeys), keysMax(failure, newKeys));
         };
+    }
+
+    /// Capped, so that a transaction without nesting fits the default limit in any store.
+    private long seekCost(KeyRange keys) {
+        return keys.isSingle()
+                ? 1
+                : Math.min(1 + view.indexBytes() / SEEK_BYTES, QueryExecution.QUICK_KEYS_MAX);
     }
 
     private long keysMax(List<Operation> branch, long newKeys) {
@@ -160,6 +174,9 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits)
         if (operation instanceof Put put && put.value() == null) {
             budget.chargeKeys(latest.bytes(KeyRange.of(put.key())) / ChosenBranch.READ_BYTES);
         }
+        if (operation instanceof RangeQuery query) {
+            budget.chargeKeys(seekCost(query.keys()) - 1);
+        }
         switch (operation) {
             case RangeQuery query when query.revision() > 0 -> {
                 // Even for the current revision, because the transaction may write before it reads.
@@ -168,7 +185,8 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits)
                 RangeExecution.reserve(past, query, budget);
             }
             case RangeQuery query -> RangeExecution.reserve(latest, query, budget);
-            case Put _, DeleteRange _, Txn _ -> budget.chargeKeys(1);
+            case DeleteRange delete -> budget.chargeKeys(seekCost(delete.keys()));
+            case Put _, Txn _ -> budget.chargeKeys(1);
         }
     }
 }

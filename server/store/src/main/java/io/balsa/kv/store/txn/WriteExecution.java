@@ -2,6 +2,7 @@ package io.balsa.kv.store.txn;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.DeleteResult;
 import io.balsa.kv.store.model.KvResult.PutResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
@@ -23,7 +24,10 @@ import io.balsa.raft.node.StateMachine.UnavailableException;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 
 /// Executes one command that satisfies the `CommandRules`. It checks the command against the state
 /// and its limits first, so nothing can fail once it starts writing.
@@ -36,6 +40,9 @@ public final class WriteExecution {
     private int compares;
     private int operations;
     private final List<Long> numbers = new ArrayList<>();
+
+    /// The results of large ranges, which have only their count so far.
+    private final Set<KvResult> postponed = Collections.newSetFromMap(new IdentityHashMap<>(0));
 
     public WriteExecution(MvccStore store, WorkLimits limits) {
         this.store = store;
@@ -64,9 +71,13 @@ public final class WriteExecution {
         if (problem != null) {
             return new Rejected(before, problem);
         }
-        return command instanceof Txn txn
-                ? run(txn, requireNonNull(plan.branch()))
-                : runSimple(command);
+        var result =
+                command instanceof Txn txn
+                        ? run(txn, requireNonNull(plan.branch()))
+                        : runSimple(command);
+        return postponed.isEmpty()
+                ? result
+                : RebuiltResponse.completing(command, before, result, postponed, store);
     }
 
     /// What a session remembers of a command that has got `result`.
@@ -80,11 +91,11 @@ public final class WriteExecution {
         return check.problem(command);
     }
 
-    private LazyResult run(Txn txn, ChosenBranch branch) {
+    private KvResult run(Txn txn, ChosenBranch branch) {
         numbers.add(branch.succeeded() ? 1L : 0L);
         compares += txn.compares().size();
         store.counters().add(Counter.RANGES, txn.compares().size());
-        var outcomes = new ArrayList<LazyResult>(branch.operations().size());
+        var outcomes = new ArrayList<KvResult>(branch.operations().size());
         var inner = branch.inner().iterator();
         for (var operation : branch.operations()) {
             outcomes.add(
@@ -92,10 +103,10 @@ public final class WriteExecution {
                             ? run(nested, inner.next())
                             : runSimple(operation));
         }
-        return LazyResult.ofTxn(store.revision(), branch.succeeded(), outcomes);
+        return new KvResult.TxnResult(store.revision(), branch.succeeded(), outcomes);
     }
 
-    private LazyResult runSimple(Operation operation) {
+    private KvResult runSimple(Operation operation) {
         return switch (operation) {
             case Put put -> put(put);
             case DeleteRange delete -> delete(delete);
@@ -127,7 +138,7 @@ public final class WriteExecution {
                 store.revision(), deleted.size(), delete.previous() ? deleted : List.of());
     }
 
-    private LazyResult range(RangeQuery query) {
+    private KvResult range(RangeQuery query) {
         count(Counter.RANGES);
         var budget = WorkBudget.unlimited();
         var now = store.now();
@@ -136,10 +147,10 @@ public final class WriteExecution {
             return RangeExecution.executeInTxn(
                     now.at(query, budget), query, now.revision(), budget);
         }
-        var frozen = store.freeze();
-        return new LazyResult.Deferred(() ->
-                RangeExecution.executeInTxn(
-                        frozen.at(query, budget), query, frozen.revision(), budget));
+        var count = query.revision() > 0 ? 0 : now.latest().count(query.keys());
+        var placeholder = new KvResult.RangeResult(now.revision(), List.of(), false, count);
+        postponed.add(placeholder);
+        return placeholder;
     }
 
     private void count(Counter operation) {

@@ -1,4 +1,6 @@
-package io.balsa.kv.store.auth;
+package io.balsa.kv.store.index;
+
+import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
@@ -7,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
-/// A union of key ranges.
-final class KeySet {
+/// A union of key ranges. Not thread-safe while it grows.
+public final class KeySet {
     /// Disjoint, non-adjacent ranges, by start key.
     private final TreeMap<Bytes, Span> spans = new TreeMap<>();
 
@@ -33,16 +35,46 @@ final class KeySet {
         }
     }
 
-    KeySet(Collection<KeyRange> ranges) {
-        var sorted = ranges.stream().map(Span::of).sorted(Comparator.comparing(Span::start));
-        sorted.forEach(next -> {
-            var last = spans.isEmpty() ? null : spans.lastEntry().getValue();
-            if (last == null || !last.reaches(next.start)) {
-                spans.put(next.start, next);
-            } else if (!last.reaches(next.end)) {
-                spans.put(last.start, new Span(last.start, next.end));
+    public KeySet(Collection<KeyRange> ranges) {
+        ranges.forEach(this::add);
+    }
+
+    public void add(KeyRange keys) {
+        var added = Span.of(keys);
+        var floor = spans.floorEntry(added.start);
+        var start =
+                floor != null && floor.getValue().reaches(added.start)
+                        ? floor.getKey()
+                        : added.start;
+        var last = added;
+        var touched = spans.tailMap(start, true).values().iterator();
+        while (touched.hasNext()) {
+            var next = touched.next();
+            if (!added.reaches(next.start)) {
+                break;
             }
-        });
+            last = last.reaches(next.end) ? last : next;
+            touched.remove();
+        }
+        spans.put(start, new Span(start, last.end));
+    }
+
+    /// Passes the parts of a range that it lacks to `visitor`, in order, until that returns false.
+    public void forEachGap(KeyRange keys, Predicate<KeyRange> visitor) {
+        if (keys.isEmpty() || contains(keys)) {
+            return;
+        } else if (keys.isSingle()) {
+            var _ = visitor.test(keys);
+            return;
+        }
+        var first = around(keys.key());
+        var start = first == null ? keys.key() : first.end;
+        while (start != null && keys.contains(start)) {
+            var next = spans.higherEntry(start);
+            var isLast = next == null || !keys.contains(next.getKey());
+            var gap = new KeyRange(start, isLast ? keys.end() : requireNonNull(next).getKey());
+            start = visitor.test(gap) && !isLast ? requireNonNull(next).getValue().end : null;
+        }
     }
 
     private static Bytes successor(Bytes key) {
@@ -58,7 +90,7 @@ final class KeySet {
         return end == null || key.compareTo(end) < 0 ? floor.getValue() : null;
     }
 
-    boolean contains(KeyRange keys) {
+    public boolean contains(KeyRange keys) {
         var wanted = Span.of(keys);
         var span = around(wanted.start);
         return span != null && span.reaches(wanted.end);
@@ -67,7 +99,7 @@ final class KeySet {
     /// Whether it contains every key of a set. Visits only a few of them.
     ///
     /// @param next returns the set's first key at or after the given one, or null
-    boolean containsAll(Function<Bytes, @Nullable Bytes> next) {
+    public boolean containsAll(Function<Bytes, @Nullable Bytes> next) {
         var key = next.apply(Bytes.EMPTY);
         while (key != null) {
             var span = around(key);
