@@ -57,6 +57,9 @@ public final class LockAttempt {
     /// For work that cancellation must not drop: a write in flight, and the deletion of its key.
     private final Call detached;
 
+    /// Retained from before the first write until `holder` completes, and by such work.
+    private final CleanupMemory memory;
+
     private final CompletableFuture<LockHolder> holder = new CompletableFuture<>();
 
     // Set before the key is written.
@@ -83,6 +86,7 @@ public final class LockAttempt {
         this.locks = locks;
         this.call = call;
         this.detached = call.detached();
+        this.memory = new CleanupMemory(call.memory());
     }
 
     /// Completes when the client holds the lock.
@@ -92,12 +96,15 @@ public final class LockAttempt {
 
     /// Abandons the attempt: the client has stopped waiting, or did not get the response.
     void cancel() {
-        holder.completeExceptionally(RequestFailure.cancelled());
+        fail(RequestFailure.cancelled());
         leave();
     }
 
     void begin(Bytes queue, Bytes value, long wantedLease) {
-        if (queue.size() > NAME_BYTES_MAX + 1) {
+        if (!memory.retain()) {
+            holder.completeExceptionally(overloaded());
+            return;
+        } else if (queue.size() > NAME_BYTES_MAX + 1) {
             fail(
                     RequestFailure.rejected(
                             FailureCategory.INVALID,
@@ -114,7 +121,10 @@ public final class LockAttempt {
         key = Bytes.owning(bytes);
         queueBytes = queue.size();
         if (isOwnLease) {
-            then(call.run(locks.leases().grant(lease, TTL_MILLIS)), _ -> write(value, null));
+            var _ =
+                    then(
+                            call.run(locks.leases().grant(lease, TTL_MILLIS)),
+                            _ -> write(value, null));
         } else {
             write(value, null);
         }
@@ -124,7 +134,7 @@ public final class LockAttempt {
     ///
     /// @param present the key's current state; null if it does not exist
     private void write(Bytes value, @Nullable KeyValue present) {
-        if (hasLeft()) {
+        if (hasLeft() || !memory.retain()) {
             return;
         }
         var expected = present == null ? 0 : present.modRevision();
@@ -134,17 +144,19 @@ public final class LockAttempt {
                         List.of(new Put(key, value, lease, false)),
                         List.of(RangeQuery.of(KeyRange.of(key)).projected(Projection.KEYS)));
         var request = locks.requests().writeIdempotent(txn);
-        then(
-                call.run(request.withAction(_ -> request.action().execute(detached))),
-                response -> {
-                    var result = (TxnResult) response.result();
-                    if (result.succeeded()) {
-                        onWritten(present, result.revision());
-                    } else {
-                        var found = ((RangeResult) result.results().getFirst()).keyValues();
-                        write(value, found.isEmpty() ? null : found.getFirst());
-                    }
-                });
+        var done =
+                then(
+                        call.run(request.withAction(_ -> request.action().execute(detached))),
+                        response -> {
+                            var result = (TxnResult) response.result();
+                            if (result.succeeded()) {
+                                onWritten(present, result.revision());
+                            } else {
+                                var found = ((RangeResult) result.results().getFirst()).keyValues();
+                                write(value, found.isEmpty() ? null : found.getFirst());
+                            }
+                        });
+        var _ = done.whenComplete((_, _) -> memory.release());
     }
 
     private void onWritten(@Nullable KeyValue before, long revision) {
@@ -170,20 +182,22 @@ public final class LockAttempt {
                         .sorted(SortBy.CREATE_REVISION, Order.DESCENDING)
                         .limited(2)
                         .projected(Projection.KEYS);
-        then(
-                locks.readWithRetry(call, query, consistency),
-                response -> {
-                    var last = ((RangeResult) response.result()).keyValues();
-                    if (last.isEmpty() || last.getFirst().createRevision() != createRevision) {
-                        fail(LockFailure.lostKey());
-                    } else if (last.size() > 1) {
-                        await(last.getLast().key(), response.result().revision());
-                    } else if (last.getFirst().modRevision() == modRevision) {
-                        succeed(response);
-                    } else {
-                        rewriteAndSucceed();
-                    }
-                });
+        var _ =
+                then(
+                        locks.readWithRetry(call, query, consistency),
+                        response -> {
+                            var last = ((RangeResult) response.result()).keyValues();
+                            if (last.isEmpty()
+                                    || last.getFirst().createRevision() != createRevision) {
+                                fail(LockFailure.lostKey());
+                            } else if (last.size() > 1) {
+                                await(last.getLast().key(), response.result().revision());
+                            } else if (last.getFirst().modRevision() == modRevision) {
+                                succeed(response);
+                            } else {
+                                rewriteAndSucceed();
+                            }
+                        });
     }
 
     /// Another request of the client has written the key since. If that one is still waiting, its
@@ -196,21 +210,25 @@ public final class LockAttempt {
                         Relation.EQUAL,
                         createRevision);
         var txn = new Txn(List.of(isSame), List.of(new Put(key, null, null, false)), List.of());
-        then(
-                call.run(locks.requests().writeIdempotent(txn)),
-                response -> {
-                    if (((TxnResult) response.result()).succeeded()) {
-                        succeed(response);
-                    } else {
-                        fail(LockFailure.lostKey());
-                    }
-                });
+        var _ =
+                then(
+                        call.run(locks.requests().writeIdempotent(txn)),
+                        response -> {
+                            if (((TxnResult) response.result()).succeeded()) {
+                                succeed(response);
+                            } else {
+                                fail(LockFailure.lostKey());
+                            }
+                        });
     }
 
     private void succeed(StoreResult response) {
         var revision = response.result().revision();
         locks.removeWaiting(this);
-        holder.complete(new LockHolder(response.term(), revision, key, createRevision, lease));
+        if (holder.complete(
+                new LockHolder(response.term(), revision, key, createRevision, lease))) {
+            memory.release();
+        }
     }
 
     private void await(Bytes before, long revision) {
@@ -229,12 +247,14 @@ public final class LockAttempt {
         if (hasCapacity) {
             next.start(locks.watches(), call.owner(), List.of(before, key), revision + 1);
         } else {
-            fail(
-                    RequestFailure.rejected(
-                            FailureCategory.OVERLOADED,
-                            "too many waiting clients or open streams on this member: try"
-                                    + " another member"));
+            fail(overloaded());
         }
+    }
+
+    private static RequestFailure overloaded() {
+        return RequestFailure.rejected(
+                FailureCategory.OVERLOADED,
+                "too many waiting clients or open streams on this member: try another member");
     }
 
     /// This key or its predecessor was deleted.
@@ -259,6 +279,7 @@ public final class LockAttempt {
         // A client that was told that it holds the lock keeps it.
         if (holder.completeExceptionally(reason)) {
             leave();
+            memory.release();
         }
     }
 
@@ -282,24 +303,27 @@ public final class LockAttempt {
         }
     }
 
+    /// Only a client that has got the lock can find no memory for this.
     private void withdraw() {
-        if (isOwnLease) {
-            locks.revoke(detached, lease);
-        } else if (modRevision != 0 && isDeletedOnLeave) {
-            locks.withdraw(detached, key, modRevision);
+        if ((isOwnLease || (modRevision != 0 && isDeletedOnLeave)) && memory.retain()) {
+            var done =
+                    isOwnLease
+                            ? locks.revoke(detached, lease)
+                            : locks.withdraw(detached, key, modRevision);
+            var _ = done.thenRun(memory::release);
         }
     }
 
     /// Continues with the result, or fails the attempt.
-    private void then(CompletableFuture<StoreResult> pending, Consumer<StoreResult> next) {
-        var _ =
-                pending.whenComplete((response, failure) -> {
-                    if (failure != null) {
-                        fail(FailureCauses.of(failure));
+    private CompletableFuture<?> then(
+            CompletableFuture<StoreResult> pending, Consumer<StoreResult> next) {
+        return pending.whenComplete((response, failure) -> {
+            if (failure != null) {
+                fail(FailureCauses.of(failure));
 
-                    } else {
-                        next.accept(response);
-                    }
-                });
+            } else {
+                next.accept(response);
+            }
+        });
     }
 }

@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /// Distributed locks, for clients of this member. Every member accepts every request.
@@ -51,19 +50,11 @@ public final class Locks {
     /// The delay between attempts to delete the key or lease of a client that has left.
     private static final long RETRY_NANOS = SECONDS.toNanos(1);
 
-    /// The memory for these retries while there is no quorum. Beyond it, keys stay until their
-    /// leases expire.
-    private static final int RETRY_BYTES_MAX = 16 << 20;
-
-    /// The approximate memory of an attempt, without its key.
-    private static final int ATTEMPT_BYTES = 500;
-
     private final StoreRequests requests;
     private final ReplicatedStore store;
     private final WatchHub watches;
     private final Leases leases;
     private final Scheduler tasks;
-    private final Semaphore retryBytes = new Semaphore(RETRY_BYTES_MAX);
     private final Set<LockAttempt> waiting = Collections.synchronizedSet(new LinkedHashSet<>());
 
     private Locks(StoreRequests requests, WatchHub watches, Leases leases, Scheduler tasks) {
@@ -121,33 +112,34 @@ public final class Locks {
     /// lease to expire. Does nothing if the client has sent a newer request.
     ///
     /// @param modRevision of the key as the client's request wrote it
-    void withdraw(Call call, Bytes key, long modRevision) {
+    CompletableFuture<?> withdraw(Call call, Bytes key, long modRevision) {
         var isUnchanged = List.of(Compare.unchangedSince(key, modRevision));
         var delete = new DeleteRange(KeyRange.of(key), false);
         var txn = new Txn(isUnchanged, List.of(delete), List.of());
-        retry(() -> call.run(requests.writeIdempotent(txn)), key.size());
+        return retry(() -> call.run(requests.writeIdempotent(txn)));
     }
 
     /// Revokes the lease of a client that has left, which deletes its key.
-    void revoke(Call call, long lease) {
-        retry(() -> call.run(leases.revoke(lease)), 0);
+    CompletableFuture<?> revoke(Call call, long lease) {
+        return retry(() -> call.run(leases.revoke(lease)));
     }
 
     /// Retries until it succeeds or fails permanently.
-    private void retry(Supplier<CompletableFuture<StoreResult>> attempt, int keyBytes) {
-        var bytes = ATTEMPT_BYTES + keyBytes;
+    private CompletableFuture<?> retry(Supplier<CompletableFuture<StoreResult>> attempt) {
+        var done = new CompletableFuture<Boolean>();
+        retry(attempt, done);
+        return done;
+    }
+
+    private void retry(
+            Supplier<CompletableFuture<StoreResult>> attempt, CompletableFuture<Boolean> done) {
         var _ =
                 attempt.get()
                         .whenComplete((_, failure) -> {
-                            if (failure != null
-                                    && isTransient(failure)
-                                    && retryBytes.tryAcquire(bytes)) {
-                                Runnable next =
-                                        () -> {
-                                            retryBytes.release(bytes);
-                                            retry(attempt, keyBytes);
-                                        };
-                                tasks.schedule(next, RETRY_NANOS);
+                            if (failure != null && isTransient(failure)) {
+                                tasks.schedule(() -> retry(attempt, done), RETRY_NANOS);
+                            } else {
+                                done.complete(true);
                             }
                         });
     }
@@ -190,11 +182,6 @@ public final class Locks {
     /// How many clients are waiting for a lock.
     public int waiting() {
         return waiting.size();
-    }
-
-    /// The memory of the pending cleanups for clients that have left.
-    public int retryBytes() {
-        return RETRY_BYTES_MAX - retryBytes.availablePermits();
     }
 
     void addWaiting(LockAttempt attempt) {

@@ -529,7 +529,6 @@ public final class Member implements AutoCloseable {
         budgets.put("password queues", (long) login.passwords().budgetsInUse());
         budgets.put("requests in flight", (long) deadlines.inFlight());
         budgets.put("lock waiters", (long) locks.waiting());
-        budgets.put("lock cleanup bytes", (long) locks.retryBytes());
         budgets.put("pins", (long) pinsOfReaders());
         budgets.put("watch streams", watches.statistics().streams());
         budgets.put("watches", watches.statistics().watches());

@@ -201,9 +201,12 @@ public final class Call implements CallerContext {
         cancellation.onCancel(listener);
     }
 
-    /// The same caller, for cleaning up after the call was cancelled.
+    /// The same caller, for cleaning up after the call was cancelled. It retains nothing that the
+    /// client has sent.
     public Call detached() {
-        return new Call(pipeline, endpoint, transport, executor, identity);
+        var bare =
+                new Transport(new Credentials(null, null, address()), _ -> true, eventLoop(), true);
+        return new Call(pipeline, endpoint, bare, executor, identity);
     }
 
     Endpoint endpoint() {
