@@ -251,6 +251,22 @@ class WorkLimitsTest {
         assertThat(apply(txn, new WorkLimits(500))).isInstanceOf(TxnResult.class);
     }
 
+    /// Otherwise a request of 200 bytes could make every member write hundreds of megabytes.
+    @Test
+    void storedValuesThatAWriteCopiesOrReadsCountAsManyKeys() {
+        var key = Bytes.of("long");
+        apply(new Put(key, Bytes.owning(new byte[1 << 20]), false), WorkLimits.DEFAULT);
+        var keeps = new Txn(List.of(), List.of(new Put(key, null, 0L, false)), List.of());
+        var isGreater = new Compare.OfValue(KeyRange.of(key), Relation.GREATER, Bytes.of("a"));
+
+        for (var txn : List.of(keeps, new Txn(List.of(isGreater), List.of(PUT), List.of()))) {
+            assertThat(store.keysMax(new Command.Execute(txn, null, WorkLimits.DEFAULT), 0))
+                    .isGreaterThan(10_000);
+        }
+        assertThat(apply(keeps, new WorkLimits(10_000)))
+                .isEqualTo(new Rejected(store.revision(), Problem.TOO_MANY_KEYS));
+    }
+
     /// Otherwise a 2 KB request could keep every member busy for seconds.
     @Test
     void filteredKeysStillCount() {

@@ -25,6 +25,7 @@ import io.balsa.server.service.store.StoreResult;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -38,6 +39,13 @@ public record StoreRequests(
 
     /// An operation on at most this many single keys does not count as [WorkClass#RANGE].
     private static final int FEW_KEYS = 16;
+
+    /// What a write is charged for each stored value that it reads or copies. Their real sizes may
+    /// change before it is applied.
+    private static final int STORED_VALUE_BYTES = 256 << 10;
+
+    /// These take the whole budget.
+    private static final int STORED_VALUES_MAX = 32;
 
     /// A range query or a read-only transaction.
     public Request<StoreResult> read(Operation query, Consistency consistency) {
@@ -93,7 +101,8 @@ public record StoreRequests(
         }
         var request = request(operation, access, action);
         var keys = keys(operation);
-        var bytes = CommandFormat.size(operation, serial);
+        var stored = Math.min(storedValues(operation), STORED_VALUES_MAX);
+        var bytes = CommandFormat.size(operation, serial) + stored * STORED_VALUE_BYTES;
         return keys <= FEW_KEYS
                 ? request.withCost(WorkClass.WRITE, WorkClass.units(bytes) + keys / 2)
                 : request.withCost(
@@ -128,6 +137,28 @@ public record StoreRequests(
             listener.onEnd(access, false);
             throw failure;
         });
+    }
+
+    private static int storedValues(Operation operation) {
+        return switch (operation) {
+            case Operation.Put put -> put.value() == null ? 1 : 0;
+            case Operation.DeleteRange _, RangeQuery _ -> 0;
+            case Operation.Txn(var compares, var success, var failure) -> {
+                var count = Math.max(storedValues(success), storedValues(failure));
+                for (var compare : compares) {
+                    count += compare.ordersValues() ? 1 : 0;
+                }
+                yield count;
+            }
+        };
+    }
+
+    private static int storedValues(List<Operation> branch) {
+        var count = 0;
+        for (var operation : branch) {
+            count += storedValues(operation);
+        }
+        return count;
     }
 
     /// How many keys an operation names. A transaction counts as one more, a range as more than

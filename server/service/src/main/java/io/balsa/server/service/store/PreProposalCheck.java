@@ -140,7 +140,9 @@ record PreProposalCheck(
             case RangeQuery query -> query.keys().isSingle() && query.revision() <= 0;
             case Operation.Txn(var compares, var success, var failure) ->
                     compares.size() <= FEW
-                            && compares.stream().allMatch(compare -> compare.keys().isSingle())
+                            && compares.stream()
+                                    .allMatch(compare ->
+                                            compare.keys().isSingle() && !compare.ordersValues())
                             && areFewAndAlwaysPossible(success)
                             && areFewAndAlwaysPossible(failure);
         };

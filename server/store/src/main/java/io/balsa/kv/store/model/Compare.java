@@ -5,6 +5,13 @@ package io.balsa.kv.store.model;
 public sealed interface Compare {
     KeyRange keys();
 
+    /// Whether it may read a value that is larger than the request. A compare for equality reads
+    /// only one of its operand's size.
+    default boolean ordersValues() {
+        return this instanceof OfValue(_, var relation, _)
+                && (relation == Relation.LESS || relation == Relation.GREATER);
+    }
+
     /// True if the key's `attribute` has this `relation` to `operand`.
     record OfNumber(KeyRange keys, Attribute attribute, Relation relation, long operand)
             implements Compare {}

@@ -26,6 +26,11 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits)
     /// Finding the ends of a range, and counting it, costs a key for each this many bytes of index.
     private static final long SEEK_BYTES = 128 << 10;
 
+    /// A put that keeps its value writes it again, at the cost of a key for each this many bytes.
+    /// By default, a transaction thus overshoots the quota by less than the reserve of a small
+    /// disk.
+    private static final long COPY_BYTES = 64;
+
     /// Why a command would be rejected, or null.
     ///
     /// @throws ValueUnavailableException if it needs a value that only this member cannot read
@@ -67,7 +72,7 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits)
     /// @param newKeys how many keys each compared range may gain before the command is applied
     public long keysMax(Operation command, long newKeys) {
         return switch (command) {
-            case Put _ -> 1;
+            case Put put -> 1 + copyCost(put);
             case DeleteRange(var keys, var previous) ->
                     seekCost(keys) + (previous ? view.latest().count(keys) : 0);
             case RangeQuery query -> {
@@ -82,10 +87,21 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits)
                     compares.stream()
                                     .mapToLong(each ->
                                             ChosenBranch.cost(each, view.latest())
+                                                    + (each.ordersValues()
+                                                            ? readCost(each.keys())
+                                                            : 0)
                                                     + (each.keys().isSingle() ? 0 : newKeys))
                                     .sum()
                             + Math.max(keysMax(success, newKeys), keysMax(failure, newKeys));
         };
+    }
+
+    private long copyCost(Put put) {
+        return put.value() == null ? readCost(KeyRange.of(put.key())) : 0;
+    }
+
+    private long readCost(KeyRange keys) {
+        return view.latest().bytes(keys) / COPY_BYTES;
     }
 
     /// Capped, so that a transaction without nesting fits the default limit in any store.
@@ -171,8 +187,8 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits)
     /// that will not compute the response.
     private void reserve(Operation operation, WorkBudget budget) {
         var latest = view.latest();
-        if (operation instanceof Put put && put.value() == null) {
-            budget.chargeKeys(latest.bytes(KeyRange.of(put.key())) / ChosenBranch.READ_BYTES);
+        if (operation instanceof Put put) {
+            budget.chargeKeys(copyCost(put));
         }
         if (operation instanceof RangeQuery query) {
             budget.chargeKeys(seekCost(query.keys()) - 1);
