@@ -203,7 +203,9 @@ class ClusterHealthTest {
 
         assertThat(summary(healthAfter(8, leader))).isEqualTo("HEALTHY 1");
         assertThat(summary(healthAfter(4, leader))).isEqualTo("DEGRADED 0, MEMBER_LAGGING 3");
-        assertThat(health(leader).getMembers(2).getLagEntries()).isOne();
+        assertThat(health(leader).getMembers(2).getLagEntries())
+                .as("the put and its time")
+                .isEqualTo(2);
         assertThat(summary(healthAfter(5, leader))).isEqualTo("HEALTHY 1");
     }
 
