@@ -76,6 +76,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The continuous backup of cluster {{ $labels.job }} has fallen behind.
+      - alert: BalsaBackupAtRisk
+        expr: max by (namespace, job) (balsa_health_problems{kind=~"backup_damaged|backup_forked"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The continuous backup of cluster {{ $labels.job }} has been damaged, or a copy of the cluster uses it.
       - alert: BalsaCertificateExpires
         expr: max by (namespace, job) (balsa_health_problems{kind="certificate_expiring"}) > 0
         for: 10m

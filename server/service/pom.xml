@@ -74,4 +74,17 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>io.github.ascopes</groupId>
+        <artifactId>protobuf-maven-plugin</artifactId>
+        <configuration>
+          <!-- The backup's format has no gRPC service. -->
+          <binaryMavenPlugins combine.self="override" />
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

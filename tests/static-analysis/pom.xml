@@ -225,6 +225,7 @@
           <sourceDirectories>
             <sourceDirectory>${project.basedir}/../../raft/transport/src/main/proto</sourceDirectory>
             <sourceDirectory>${project.basedir}/../../server/api/src/main/proto</sourceDirectory>
+            <sourceDirectory>${project.basedir}/../../server/service/src/main/proto</sourceDirectory>
           </sourceDirectories>
         </configuration>
       </plugin>

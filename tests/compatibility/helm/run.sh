@@ -199,8 +199,9 @@ delete_pods() {
 # has_backup_of REVISION. The name of a change object has the revision that it ends with.
 has_backup_of() {
   local file revision
-  for file in volumes/*/balsa/*/changes/*Z; do
-    IFS=- read -r _ _ _ revision _ <<<"${file##*/}"
+  for file in volumes/*/balsa/*/changes/*Z.????????????????; do
+    IFS=- read -r _ _ _ _ revision _ <<<"${file##*/}"
+    revision=${revision%_*}
     [ "${revision:-0}" -lt "$1" ] || return 0
   done
   return 1

@@ -107,6 +107,7 @@ tests:
       - {series: 'balsa_health_problems{job="balsa", instance="a", kind="quota_nearly_reached"}', values: 1x70 0+0x9}
       - {series: 'balsa_health_problems{job="balsa", instance="a", kind="disk_nearly_full"}', values: 1x70 0+0x9}
       - {series: 'balsa_health_problems{job="balsa", instance="a", kind="backup_overdue"}', values: 1x70 0+0x9}
+      - {series: 'balsa_health_problems{job="balsa", instance="a", kind="backup_forked"}', values: 1x70 0+0x9}
       - {series: 'balsa_health_problems{job="balsa", instance="a", kind="certificate_expiring"}', values: 1x70 0+0x9}
       - {series: 'balsa_health_problems{job="balsa", instance="a", kind="clock_skew"}', values: 1x70 0+0x9}
       - {series: 'balsa_health_problems{job="balsa", instance="a", kind="mixed_versions"}', values: 1x70 0+0x9}
@@ -127,6 +128,7 @@ tests:
           - {labels: '{alertname="BalsaQuotaNearlyReached", job="balsa"}', value: 1}
           - {labels: '{alertname="BalsaDiskNearlyFull", job="balsa"}', value: 1}
           - {labels: '{alertname="BalsaBackupOverdue", job="balsa"}', value: 1}
+          - {labels: '{alertname="BalsaBackupAtRisk", job="balsa"}', value: 1}
           - {labels: '{alertname="BalsaCertificateExpires", job="balsa"}', value: 1}
           - {labels: '{alertname="BalsaClockSkew", job="balsa"}', value: 1}
           - {labels: '{alertname="BalsaMembersDiffer", job="balsa"}', value: 1}

@@ -7,6 +7,7 @@ import io.balsa.wire.etcd.StatusResponse;
 import io.balsa.wire.v1.TransferResponse;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -73,7 +74,12 @@ final class AdminMessages {
                 health.getQuotaUsedBytes(),
                 health.getQuotaBytes(),
                 health.hasBackupAgeSeconds()
-                        ? Optional.of(Duration.ofSeconds(health.getBackupAgeSeconds()))
+                        ? Optional.of(
+                                new ClusterHealth.Backup(
+                                        health.getBackupRevision(),
+                                        Duration.ofSeconds(health.getBackupAgeSeconds()),
+                                        Instant.ofEpochSecond(health.getBackupCheckedUnixSeconds()),
+                                        health.getBackupTimeline()))
                         : Optional.empty());
     }
 

@@ -1,6 +1,7 @@
 package io.balsa.client.admin;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,7 +11,7 @@ import java.util.Optional;
 /// @param problems the most severe first
 /// @param computedBy the id of the member that computed it
 /// @param leader the id of the leader; 0 if there is none
-/// @param backupAge how far the continuous backup is behind; empty if there is none
+/// @param backup empty unless there is a continuous backup that was verified to be restorable
 public record ClusterHealth(
         Status status,
         int failuresTolerated,
@@ -20,7 +21,7 @@ public record ClusterHealth(
         long term,
         long quotaUsedBytes,
         long quotaBytes,
-        Optional<Duration> backupAge) {
+        Optional<Backup> backup) {
     public ClusterHealth {
         problems = List.copyOf(problems);
     }
@@ -43,6 +44,13 @@ public record ClusterHealth(
     /// @param description what is wrong, as an English sentence
     /// @param remedy what to do about it
     public record Problem(String kind, long member, String description, String remedy) {}
+
+    /// The latest state of the continuous backup that was verified to be restorable.
+    ///
+    /// @param age how far it is behind
+    /// @param checked all that it needs was read back, intact, at this time or later
+    /// @param timeline the directory of this cluster's objects
+    public record Backup(long revision, Duration age, Instant checked, String timeline) {}
 
     /// Whether the leader computed it. Otherwise it is the view of one member, and the others may
     /// have a quorum without that member.

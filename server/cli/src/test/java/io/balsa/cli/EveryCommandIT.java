@@ -74,6 +74,7 @@ class EveryCommandIT {
             bench put -n 10 --warmup 0s $C
             backup list --from $D/backups
             backup verify --from $D/backups
+            ! backup key $D/backups
             restore --from $D/backups --data-dir $D/restored
             snapshot save $D/saved $C
             snapshot status $D/saved

@@ -1,8 +1,10 @@
 package io.balsa.server.process;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
 
 import io.balsa.server.service.backup.BackupLocation;
+import io.balsa.server.service.backup.archive.Archive;
+import io.balsa.server.service.backup.archive.Keyring;
 import io.balsa.server.service.backup.archive.ObjectStore;
 
 import java.io.IOException;
@@ -11,64 +13,35 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.ServiceLoader;
+import java.util.regex.Pattern;
 
 /// Opens the object store at a [BackupLocation], without connecting to it.
 ///
 /// The S3 client is large. So an installation keeps it off the class path, in the directory that
 /// the system property `balsa.s3.lib` names, and it is loaded only for an `s3://` URL.
 public final class BackupStores {
-    private static final String SECRET_KEY_PREFIX = "AGE-SECRET-KEY-1";
+    /// The URL up to its path's last segment, the timeline that this names, and the parameters.
+    private static final Pattern WITH_TIMELINE =
+            Pattern.compile("([^?]+)/(" + Archive.NAME + ")/?(\\?.*)?");
 
     private BackupStores() {}
 
-    /// Opens a backup for reading, with all keys of the key file.
+    /// Opens a backup.
     ///
     /// @throws IOException if the URL or the key file is unusable; the message says why
-    public static ObjectStore open(BackupLocation location) throws IOException {
-        return new PrefetchingObjectStore(open(location, Integer.MAX_VALUE));
-    }
-
-    /// Like [#open], with only the first key. An uploader must not build on objects that need an
-    /// older key, or that key could never be discarded.
-    public static ObjectStore openForUpload(BackupLocation location) throws IOException {
-        return open(location, 1);
-    }
-
-    private static ObjectStore open(BackupLocation location, int keysMax) throws IOException {
+    public static Archive open(BackupLocation location) throws IOException {
         var keyFile = location.keyFile();
-        if (keyFile == null) {
-            return open(location.url());
-        }
-        var keys = secretKeys(keyFile).stream().limit(keysMax).toList();
-        var store = open(location.url());
-        try {
-            return new EncryptedObjectStore(store, keys);
-        } catch (GeneralSecurityException | IllegalArgumentException _) {
-            // The cause may quote the key.
-            throw new IOException("the key file %s has a malformed key".formatted(keyFile));
-        }
-    }
-
-    private static List<String> secretKeys(Path file) throws IOException {
-        if (!Files.isReadable(file)) {
-            throw new IOException("the key file %s is missing or unreadable".formatted(file));
-        }
-        var keys =
-                new String(Files.readAllBytes(file), UTF_8)
-                        .lines()
-                        .map(String::strip)
-                        .filter(line -> line.startsWith(SECRET_KEY_PREFIX))
-                        .toList();
-        if (keys.isEmpty()) {
-            throw new IOException(
-                    "the key file %s has no line that begins with %s: create it with age-keygen"
-                            .formatted(file, SECRET_KEY_PREFIX));
-        }
-        return keys;
+        var keys = keyFile == null ? Keyring.NONE : BackupKeyFile.read(keyFile);
+        var parts = WITH_TIMELINE.matcher(location.url());
+        var hasTimeline = parts.matches();
+        var url =
+                hasTimeline
+                        ? parts.group(1) + requireNonNullElse(parts.group(3), "")
+                        : location.url();
+        return new Archive(
+                new PrefetchingObjectStore(open(url)), keys, hasTimeline ? parts.group(2) : "");
     }
 
     private static ObjectStore open(String url) throws IOException {

@@ -9,9 +9,9 @@ import java.util.SequencedMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/// Reads and decrypts the objects that a restore announces, while it processes earlier ones.
+/// Reads the objects that a restore announces, while it processes earlier ones.
 final class PrefetchingObjectStore implements ObjectStore {
-    private static final int PREFETCHED_MAX = 8;
+    private static final int PREFETCHED_MAX = 4;
 
     private final ObjectStore store;
 

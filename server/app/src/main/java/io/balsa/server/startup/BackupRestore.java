@@ -9,8 +9,7 @@ import io.balsa.raft.transport.Identity;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.Restore;
 import io.balsa.server.process.BackupStores;
-import io.balsa.server.service.backup.archive.BackupReader;
-import io.balsa.server.service.backup.archive.ObjectStore;
+import io.balsa.server.service.backup.archive.Archive;
 import io.balsa.server.service.backup.archive.RestoreTarget;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
@@ -81,9 +80,9 @@ public final class BackupRestore {
     /// @param bump where the revisions continue
     /// @throws StartException if the directory or the bump is unsuitable
     /// @throws IOException if the backup cannot be read, or the directory cannot be written
-    public Result restore(ObjectStore source, RestoreTarget target, RevisionBump bump)
+    public Result restore(Archive source, RestoreTarget target, RevisionBump bump)
             throws StartException, IOException {
-        var reader = BackupReader.open(source);
+        var reader = source.reader();
         var spans = reader.spans();
         SnapshotRestore.check(bump, spans.isEmpty() ? 0 : spans.getLast().last().revision());
         return reader.read(

@@ -19,7 +19,7 @@ import io.balsa.server.process.BackupStores;
 import io.balsa.server.process.ProbeFile;
 import io.balsa.server.process.ProcessRuntime;
 import io.balsa.server.process.TokenFile;
-import io.balsa.server.service.backup.archive.ObjectStore;
+import io.balsa.server.service.backup.archive.Archive;
 import io.balsa.server.service.debug.Diagnostics;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.member.MemberEnvironment;
@@ -166,18 +166,16 @@ public final class StartupSequence {
                 new MemberEnvironment.Disks(
                         new ProbeFile(config.node().dataDirectory()), backupDestination()),
                 adminToken(),
-                Tuning.DEFAULT,
+                Tuning.forHeap(Runtime.getRuntime().maxMemory()),
                 AuditSink.logger(),
                 metrics.storeListener(),
                 tracing == null ? WriteTracer.NOTHING : tracing.writes());
     }
 
-    private @Nullable ObjectStore backupDestination() throws StartException {
+    private @Nullable Archive backupDestination() throws StartException {
         var backups = config.backups();
         try {
-            return backups == null
-                    ? null
-                    : parts.add(BackupStores.openForUpload(backups.location()));
+            return backups == null ? null : parts.add(BackupStores.open(backups.location()));
         } catch (IOException unusable) {
             throw new StartException("cannot use backup.url: " + unusable.getMessage(), unusable);
         }

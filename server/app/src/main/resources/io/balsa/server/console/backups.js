@@ -54,7 +54,8 @@ function Span({verdict}) {
         <dl class="stats">
             <${BackupAge} verdict=${verdict}>${t('Every earlier write is in the backup')}<//>
             <${Stat} name=${t('Restorable span')} value=${duration((last - first) / 1000)}>${t('since {0}', dateTime(first))}<//>
-            <${Stat} name=${t('Latest revision')} value=${count(revision)} />
+            <${Stat} name=${t('Latest revision')} value=${count(revision)}>
+                ${t('verified since {0}', dateTime(1000 * verdict.backup_checked_unix_seconds))}<//>
         </dl>
         <${Card} title=${t('Point-in-time restore')} kind="padded">
             <p>${t('The store can be restored as it was at any time in this span.')}</p>
@@ -65,13 +66,13 @@ function Span({verdict}) {
 
 export default function Backups() {
     const {verdict} = connection;
-    const overdue = verdict?.problems.find(({kind}) => kind === 'BACKUP_OVERDUE');
+    const problems = verdict?.problems.filter(({kind}) => kind.startsWith('BACKUP_')) ?? [];
     const exists = verdict?.backup_age_seconds !== undefined;
     return html`
         <${Title} title=${t('Backups')} />
-        ${overdue && html`<${Notice}><span lang="en">${overdue.description} ${overdue.remedy}</span><//>`}
+        ${problems.map(each => html`<${Notice}><span lang="en">${each.description} ${each.remedy}</span><//>`)}
         ${exists && html`<${Span} verdict=${verdict} />`}
-        ${!exists && !overdue && html`
+        ${!exists && problems.length === 0 && html`
             <${Notice}>${!verdict || isLeaderless()
                 ? t('The state of the backup is unknown, because only the leader reports it.')
                 : t('The cluster has no backup yet. For a continuous backup, set backup.url on all members.')}<//>`}

@@ -383,6 +383,7 @@ export default {
     'up': '正常',
     'up to (excluding)': '到（不含）',
     'up to index {0}': '到条目 {0}',
+    'verified since {0}': '自 {0} 起已校验',
     'via the role {0}': '依据角色 {0}',
     'voter': '投票成员',
     'write': '写',

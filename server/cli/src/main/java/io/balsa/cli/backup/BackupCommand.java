@@ -6,5 +6,5 @@ import picocli.CommandLine.Command;
 @Command(
         name = "backup",
         description = "Lists and verifies the continuous backup that backup.url configures.",
-        subcommands = {BackupListCommand.class, BackupVerifyCommand.class})
+        subcommands = {BackupListCommand.class, BackupVerifyCommand.class, BackupKeyCommand.class})
 public final class BackupCommand {}

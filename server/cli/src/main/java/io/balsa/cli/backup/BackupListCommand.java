@@ -8,18 +8,12 @@ import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Table;
 import io.balsa.server.service.backup.archive.BackupReader;
 import io.balsa.server.service.backup.archive.BackupReader.Span;
-import io.balsa.server.service.backup.archive.ObjectStore;
-import io.balsa.server.service.backup.archive.Timeline;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-import java.io.IOException;
-import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 
 /// `balsa backup list`.
@@ -31,16 +25,21 @@ final class BackupListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var timelines = source.use("list", spec.commandLine().getErr(), (store, _) -> list(store));
-        var json = Json.array();
+        var branches =
+                source.use("list", spec.commandLine().getErr(), (archive, _) -> archive.branches());
+        var json = Json.object();
+        var spans = json.putArray("spans");
+        var notices = json.putArray("notices");
         var table = new Table("timeline", "from", "to", "revisions");
         var notes = new StringBuilder();
-        timelines.forEach((timeline, spans) -> {
-            if (spans.isEmpty()) {
+        for (var branch : branches) {
+            var timeline = branch.name().isEmpty() ? "." : branch.name();
+            var found = new BackupReader(branch).spans();
+            if (found.isEmpty()) {
                 notes.append("%s has no complete checkpoint.\n".formatted(timeline));
             }
-            for (var span : spans) {
-                json.add(json(timeline, span));
+            for (var span : found) {
+                spans.add(json(timeline, span));
                 table.row(
                         timeline,
                         span.first().time().toString(),
@@ -51,18 +50,15 @@ final class BackupListCommand implements Callable<Integer> {
                             "After %s: %s.\n".formatted(span.last().time(), span.interruption()));
                 }
             }
-        });
-        output.print(Json.object().set("spans", json), table.text() + notes);
-        return ExitCode.OK;
-    }
-
-    private static SortedMap<String, List<Span>> list(ObjectStore store) throws IOException {
-        var timelines = new TreeMap<String, List<Span>>();
-        for (var timeline : Timeline.findAll(store)) {
-            var name = timeline.name().isEmpty() ? "." : timeline.name();
-            timelines.put(name, new BackupReader(timeline).spans());
+            for (var notice : branch.notices()) {
+                notices.addObject()
+                        .put("timeline", timeline)
+                        .put("description", notice.description());
+                notes.append("In %s, %s.\n".formatted(timeline, notice.description()));
+            }
         }
-        return timelines;
+        output.print(json, table.text() + notes);
+        return ExitCode.OK;
     }
 
     private static ObjectNode json(String timeline, Span span) {

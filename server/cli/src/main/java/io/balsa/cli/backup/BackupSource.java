@@ -5,7 +5,7 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.server.process.BackupStores;
 import io.balsa.server.service.backup.BackupLocation;
-import io.balsa.server.service.backup.archive.ObjectStore;
+import io.balsa.server.service.backup.archive.Archive;
 import io.balsa.server.service.backup.snapshot.Progress;
 
 import org.jspecify.annotations.Nullable;
@@ -48,7 +48,7 @@ public final class BackupSource {
     /// Work on a backup.
     @FunctionalInterface
     public interface Work<T> {
-        T run(ObjectStore store, Progress progress) throws IOException;
+        T run(Archive archive, Progress progress) throws IOException;
     }
 
     /// Opens the backup, and shows the progress of `work` on `err`.
@@ -56,8 +56,8 @@ public final class BackupSource {
     /// @param verb for the message of a failure, such as `restore`
     public <T> T use(String verb, PrintWriter err, Work<T> work) {
         var progress = new FileProgress(Path.of("the backup"));
-        try (var store = BackupStores.open(new BackupLocation(url, keyFile))) {
-            return ProgressBar.to(err).during(progress::step, () -> work.run(store, progress));
+        try (var archive = BackupStores.open(new BackupLocation(url, keyFile))) {
+            return ProgressBar.to(err).during(progress::step, () -> work.run(archive, progress));
         } catch (IOException failure) {
             var why = failure instanceof FileSystemException ? failure : failure.getMessage();
             throw CommandLineFailure.failed("cannot %s %s: %s".formatted(verb, url, why), failure);

@@ -7,10 +7,12 @@ import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.raft.log.disk.FileDisk;
-import io.balsa.server.service.backup.archive.BackupReader;
+import io.balsa.server.service.backup.archive.Archive;
 import io.balsa.server.service.backup.archive.RestorePoint;
 import io.balsa.server.service.backup.archive.RestoreTarget;
 import io.balsa.server.service.backup.snapshot.Progress;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,7 +46,14 @@ final class BackupVerifyCommand implements Callable<Integer> {
     private Path scratch = Path.of(System.getProperty("java.io.tmpdir"));
 
     /// @param isRecorded whether the cluster recorded the hash of this revision
-    private record Summary(long revision, Instant time, long keys, long hash, boolean isRecorded) {}
+    private record Summary(
+            long revision,
+            Instant time,
+            long keys,
+            long hash,
+            boolean isRecorded,
+            boolean isAuthenticated,
+            @Nullable String doubt) {}
 
     @Override
     public Integer call() {
@@ -53,16 +62,20 @@ final class BackupVerifyCommand implements Callable<Integer> {
                 source.use(
                         "verify",
                         spec.commandLine().getErr(),
-                        (store, progress) -> verify(BackupReader.open(store), wanted, progress));
+                        (archive, progress) -> verify(archive, wanted, progress));
         var hash = "%016x".formatted(summary.hash);
+        if (summary.doubt != null) {
+            spec.commandLine().getErr().println("warning: " + summary.doubt);
+        }
         output.print(
                 Json.object()
                         .put("revision", summary.revision)
                         .put("time", summary.time.toString())
                         .put("keys", summary.keys)
                         .put("hash", hash)
-                        .put("hash_recorded", summary.isRecorded),
-                "revision %d, of %s: %,d keys, hash %s, %s\n"
+                        .put("hash_recorded", summary.isRecorded)
+                        .put("authenticated", summary.isAuthenticated),
+                "revision %d, of %s: %,d keys, hash %s, %s\n%s\n"
                         .formatted(
                                 summary.revision,
                                 summary.time,
@@ -70,13 +83,18 @@ final class BackupVerifyCommand implements Callable<Integer> {
                                 hash,
                                 summary.isRecorded
                                         ? "as the cluster recorded it"
-                                        : "but the cluster recorded none for this revision"));
+                                        : "but the cluster recorded none for this revision",
+                                summary.isAuthenticated
+                                        ? "It is authenticated. Only the running cluster can tell whether later objects were deleted."
+                                        : "It is not authenticated, because the backup has no key."));
         return ExitCode.OK;
     }
 
-    private Summary verify(BackupReader reader, RestoreTarget wanted, Progress progress)
+    private Summary verify(Archive archive, RestoreTarget wanted, Progress progress)
             throws IOException {
-        var summary = reader.read(wanted, progress, this::restore);
+        var reader = archive.reader();
+        var summary =
+                reader.read(wanted, progress, point -> restore(point, !archive.keys().isEmpty()));
         if (!reader.problems().isEmpty()) {
             throw new IOException(
                     "%s. Revision %d can still be restored, from an earlier checkpoint"
@@ -85,7 +103,7 @@ final class BackupVerifyCommand implements Callable<Integer> {
         return summary;
     }
 
-    private Summary restore(RestorePoint point) throws IOException {
+    private Summary restore(RestorePoint point, boolean isAuthenticated) throws IOException {
         var directory = Files.createTempDirectory(scratch, "balsa-verify-");
         try (var store = new KvStore(FileDisk.open(directory), StoreOptions.DEFAULT)) {
             store.restore(point);
@@ -95,7 +113,13 @@ final class BackupVerifyCommand implements Callable<Integer> {
             }
             var keys = store.frozenKeyValues().count(KeyRange.ALL);
             return new Summary(
-                    point.revision(), point.time(), keys, hash, point.recordedHash().isPresent());
+                    point.revision(),
+                    point.time(),
+                    keys,
+                    hash,
+                    point.recordedHash().isPresent(),
+                    isAuthenticated,
+                    point.doubt());
         } finally {
             FileDisk.deleteDirectory(directory);
         }

@@ -8,7 +8,7 @@ import io.balsa.cli.terminal.OutputOption;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.service.backup.archive.ObjectStore;
+import io.balsa.server.service.backup.archive.Archive;
 import io.balsa.server.service.backup.archive.RestoreTarget;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.membership.RevisionBump;
@@ -97,7 +97,7 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     private BackupRestore.Result restore(
-            ObjectStore store, ServerConfig config, RestoreTarget wanted, Progress progress)
+            Archive store, ServerConfig config, RestoreTarget wanted, Progress progress)
             throws IOException {
         var bump =
                 startRevision == null

@@ -72,7 +72,7 @@ record HealthSummary(ClusterHealth health) {
                         health.term(),
                         health.quotaUsedBytes(),
                         health.quotaBytes(),
-                        health.backupAge()));
+                        health.backup()));
     }
 
     int exitCode() {
@@ -89,6 +89,15 @@ record HealthSummary(ClusterHealth health) {
             text.append("  - ").append(TerminalSafeText.of(problem.description())).append('\n');
             text.append("    ").append(TerminalSafeText.of(problem.remedy())).append('\n');
         }
+        health.backup()
+                .ifPresent(backup ->
+                        text.append(
+                                "The backup restores revision %d, of %d s ago. It was verified since %s, in timeline %s.\n"
+                                        .formatted(
+                                                backup.revision(),
+                                                backup.age().toSeconds(),
+                                                backup.checked(),
+                                                TerminalSafeText.of(backup.timeline()))));
         return text.toString();
     }
 
@@ -116,7 +125,12 @@ record HealthSummary(ClusterHealth health) {
                         .put("leader", health.leader())
                         .put("quota_used_bytes", health.quotaUsedBytes())
                         .put("quota_bytes", health.quotaBytes());
-        health.backupAge().ifPresent(age -> json.put("backup_age_seconds", age.toSeconds()));
+        health.backup()
+                .ifPresent(backup ->
+                        json.put("backup_age_seconds", backup.age().toSeconds())
+                                .put("backup_revision", backup.revision())
+                                .put("backup_checked", backup.checked().toString())
+                                .put("backup_timeline", backup.timeline()));
         var problems = json.putArray("problems");
         for (var problem : health.problems()) {
             problems.addObject()

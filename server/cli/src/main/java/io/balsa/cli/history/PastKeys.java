@@ -8,10 +8,8 @@ import io.balsa.client.Bytes;
 import io.balsa.client.FailureReason;
 import io.balsa.client.KeyRange;
 import io.balsa.client.KeyValue;
-import io.balsa.server.service.backup.archive.BackupReader;
 import io.balsa.server.service.backup.archive.RestorePoint;
 import io.balsa.server.service.backup.archive.RestoreTarget;
-import io.balsa.server.service.backup.archive.Timeline;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -67,17 +65,19 @@ record PastKeys(long revision, Iterator<KeyValue> keyValues) {
                 backup.use(
                         "read",
                         err,
-                        (store, progress) ->
-                                BackupReader.open(Timeline.findOwn(store, cluster))
+                        (archive, progress) ->
+                                archive.reader(cluster)
                                         .read(
                                                 target,
                                                 progress,
-                                                state ->
-                                                        Map.entry(
-                                                                state.time(), of(state, prefix))));
+                                                state -> Map.entry(state, of(state, prefix))));
         // A backup that has stopped ends long before the requested time.
         err.printf(
-                "from the backup: revision %d, of %s%n", found.getValue().revision, found.getKey());
+                "from the backup: revision %d, of %s%n",
+                found.getValue().revision, found.getKey().time());
+        if (found.getKey().doubt() != null) {
+            err.println("warning: " + found.getKey().doubt());
+        }
         return found.getValue();
     }
 

@@ -52,19 +52,29 @@ class BackupCommandIT {
         var s3 = cluster.keep(new InProcessS3());
         var url = s3.url("some/path");
         var key = newKeyFile("key");
-        backUp(Map.of("backup.url", url, "backup.key_file", key));
+        var writerKey =
+                Files.writeString(directory.resolve("writer"), run("backup", "key", key))
+                        .toString();
+        var endpoint = backUp(Map.of("backup.url", url, "backup.key_file", writerKey));
+        assertThat(run("status", "-e", endpoint)).contains("The backup restores revision 3, ");
+        assertThat(fail("backup", "verify", "--from", url, "--key-file", writerKey))
+                .contains("only the key for writing");
 
         assertThat(s3.objects().values())
                 .allSatisfy(content ->
                         assertThat(new String(content, UTF_8))
-                                .startsWith("age-encryption.org/v1\n")
+                                .contains("age-encryption.org/v1\n")
                                 .doesNotContain("second"));
         assertThat(run("backup", "list", "--from", url)).contains(" to 3");
         assertThat(run("backup", "verify", "--from", url, "--key-file", key))
-                .contains("revision 3, ", "1 keys", "as the cluster recorded it");
+                .contains(
+                        "revision 3, ",
+                        "1 keys",
+                        "as the cluster recorded it",
+                        "It is authenticated");
         assertThat(fail("backup", "verify", "--from", url)).contains("needs a key file");
         assertThat(fail("backup", "verify", "--from", url, "--key-file", newKeyFile("other")))
-                .contains("not encrypted with this key");
+                .contains("not written with this key");
 
         restoreAndJoin(url, key);
 
@@ -180,7 +190,7 @@ class BackupCommandIT {
     }
 
     /// Leaves a checkpoint of revision 1, and changes up to revision 3.
-    private void backUp(Map<String, String> destination) throws Exception {
+    private String backUp(Map<String, String> destination) throws Exception {
         var settings = new HashMap<>(destination);
         settings.put("backup.interval_secs", "1");
         var endpoint = TestCluster.endpoint(cluster.alone(settings));
@@ -188,6 +198,7 @@ class BackupCommandIT {
         run("put", "a", "first", "-e", endpoint);
         run("put", "a", "second", "-e", endpoint);
         awaitBackup(endpoint, 3);
+        return endpoint;
     }
 
     private static void awaitBackup(String endpoint, int revision) throws Exception {

@@ -4,7 +4,9 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.raft.testkit.world.Delay;
+import io.balsa.server.service.backup.archive.Archive;
 import io.balsa.server.service.backup.archive.DamagedObjectException;
+import io.balsa.server.service.backup.archive.Keyring;
 import io.balsa.server.service.backup.archive.ObjectStore;
 import io.balsa.simulator.world.SimulatedProcess;
 import io.balsa.simulator.world.World;
@@ -21,6 +23,9 @@ import java.util.function.BiConsumer;
 /// The object store that all members of a cluster share. Its own methods take no time and never
 /// fail; members reach it through [#connect].
 public final class SimulatedObjectStore implements ObjectStore {
+    /// They authenticate, but do not encrypt.
+    static final Keyring KEYS = new Keyring(List.of(Bytes.of("writer")), Keyring.Cipher.NONE);
+
     private final World world;
     private final NavigableMap<String, Bytes> objects = new TreeMap<>();
     private BiConsumer<String, Bytes> onPut = (_, _) -> {};
@@ -46,6 +51,13 @@ public final class SimulatedObjectStore implements ObjectStore {
     /// Calls `listener` before each object is stored.
     public void listen(BiConsumer<String, Bytes> listener) {
         onPut = listener;
+    }
+
+    /// The backups in it, as an operator with the key sees them.
+    ///
+    /// @param timeline empty for all
+    public Archive archive(String timeline) {
+        return new Archive(this, KEYS, timeline);
     }
 
     /// All objects, by name. Tests may damage them.

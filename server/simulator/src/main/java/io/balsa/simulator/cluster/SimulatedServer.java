@@ -31,6 +31,7 @@ import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.grpc.CallErrorInterceptor;
+import io.balsa.server.service.backup.archive.Archive;
 import io.balsa.server.service.debug.Diagnostics;
 import io.balsa.server.service.lifecycle.Intent;
 import io.balsa.server.service.lifecycle.PeerNetwork;
@@ -510,7 +511,11 @@ public final class SimulatedServer implements FaultTarget {
                 ClusterId.of(config),
                 process,
                 new MemberEnvironment.Disks(
-                        this::probeDisk, cluster.objectStore().connect(process, objectStoreRandom)),
+                        this::probeDisk,
+                        new Archive(
+                                cluster.objectStore().connect(process, objectStoreRandom),
+                                SimulatedObjectStore.KEYS,
+                                "")),
                 token == null ? null : token::equals,
                 cluster.tuning(),
                 cluster.auditSinkOf(this),

@@ -20,12 +20,12 @@ import io.balsa.kv.store.command.Command.ExtendTokens;
 import io.balsa.kv.store.command.Command.GrantLease;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
 import io.balsa.kv.store.command.Command.RaiseVersion;
+import io.balsa.kv.store.command.Command.RecordBackup;
 import io.balsa.kv.store.command.Command.RejectPuts;
 import io.balsa.kv.store.command.Command.RenewLeases;
 import io.balsa.kv.store.command.Command.Replay;
 import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.command.Command.SetQuota;
-import io.balsa.kv.store.command.Command.StartTimeline;
 import io.balsa.kv.store.command.CommandListener;
 import io.balsa.kv.store.command.CommandRules;
 import io.balsa.kv.store.files.Checkpoint;
@@ -173,7 +173,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     private volatile AuthState auth = AuthState.EMPTY;
     private long authDigest;
     private int version = FIRST_VERSION;
-    private long timeline;
+    private Bytes backupState = Bytes.EMPTY;
     private volatile RevisionTimes times = RevisionTimes.NONE;
 
     // Of the last command, and the revision before the first command of that term.
@@ -258,7 +258,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                     case RejectPuts(var isRejecting) -> rejectPuts(isRejecting);
                     case RaiseVersion(var raised) -> raiseVersion(raised);
                     case Command.MarkTime(var mark) -> markTime(mark);
-                    case StartTimeline(var started) -> startTimeline(started);
+                    case RecordBackup(var state) -> recordBackup(state);
                     case Command.DeclareLost(var ranges) -> declareLost(ranges);
                     case GrantLease(var lease, var ttlMillis) ->
                             leaseCommands.grant(lease, ttlMillis, id.index());
@@ -302,7 +302,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                             : null;
             case Compact _,
                     BumpRevision _,
-                    StartTimeline _,
+                    RecordBackup _,
                     Command.MarkTime _,
                     GrantLease _,
                     RevokeLease _,
@@ -412,7 +412,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
 
     private KvResult bump(long revision) {
         store.skipTo(Math.max(revision, revision() + 1));
-        timeline = 0;
+        backupState = Bytes.EMPTY;
         return new CompactResult(revision());
     }
 
@@ -428,8 +428,8 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         return new SettingResult(revision());
     }
 
-    private KvResult startTimeline(long id) {
-        timeline = timeline == 0 || id == 0 ? id : timeline;
+    private KvResult recordBackup(Bytes state) {
+        backupState = state;
         return new SettingResult(revision());
     }
 
@@ -532,7 +532,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                 store.historySizes(),
                 version,
                 space.rejectsPuts(),
-                timeline,
+                backupState,
                 times,
                 space.quotas(),
                 members.all(),
@@ -558,7 +558,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         var header =
                 StateRestoration.restore(in, store, supportedVersion, last -> setAuth(last.auth()));
         version = header.clusterVersion();
-        timeline = header.timeline();
+        backupState = header.backupState();
         times = header.times();
         space.setQuotas(header.quotas());
         members.restore(header.members());
@@ -609,7 +609,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         written =
                 StateHash.mix(written, version)
                         + members.digest()
-                        + timeline
+                        + StateHash.of(backupState, 0)
                         + times.digest()
                         + files.lost().digest();
         return new StateDigest(DIGEST_FORMAT, StateHash.mix(written, sessions.digest()));
@@ -778,10 +778,10 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         return version;
     }
 
-    /// A random id that tells this history from any other, even of a cluster with the same id and
-    /// settings. It is 0 until a backup needs it, and again after a restore or a forced cluster.
-    public long timeline() {
-        return timeline;
+    /// What the continuous backup has recorded about itself; opaque to the store. It is empty at
+    /// first, and again after a restore or a forced cluster.
+    public Bytes backupState() {
+        return backupState;
     }
 
     /// The sum of the [StateHash]es of the latest key-values. Cheap.

@@ -122,7 +122,7 @@ final class Model {
                     RaiseVersion _,
                     Command.DeclareLost _,
                     Command.MarkTime _,
-                    Command.StartTimeline _ ->
+                    Command.RecordBackup _ ->
                     new SettingResult(revision);
             case GrantLease(var id, _) when leases.containsKey(id) ->
                     new Rejected(revision, Problem.LEASE_EXISTS);

@@ -30,11 +30,11 @@ class BackupBugsTest {
 
     @Test
     void aNameIsReservedWithAnEmptyObject() throws Exception {
-        var put = "timeline.store().put(timeline.path(Kind.CHANGES, object.name), ";
+        var put = "store.put(path, ";
         CONTINUOUS.assertFound(
                 PlantedBug.inService(
                         "an empty object precedes the real one",
-                        "backup/ChangeUploader",
+                        "backup/archive/Timeline",
                         new Change(put, put + "new byte[0]); " + put)),
                 NoObjectIsOverwritten.class);
     }
@@ -55,7 +55,7 @@ class BackupBugsTest {
                 PlantedBug.inService(
                         "old value objects are deleted unread",
                         "backup/BackupExpiry",
-                        new Change("unused.remove(each.fileName())", "{}")),
+                        new Change("name -> !kept.contains(name.key())", "_ -> true")),
                 RestorePointsEqualTheStore.class);
     }
 
@@ -65,10 +65,41 @@ class BackupBugsTest {
                 PlantedBug.inService(
                         "an object that ends before the current state has no leases",
                         "backup/ChangeUploader",
-                        new Change(
-                                "grantedBetween(leases, current)",
-                                "grantedBetween(leases, leases)")),
+                        new Change("leases.max(current)", "leases")),
                 BackupsEqualTheStore.class);
+    }
+
+    @Test
+    void aCheckReadsNothing() throws Exception {
+        CONTINUOUS.assertFound(
+                PlantedBug.inService(
+                        "an object counts as checked without being read",
+                        "backup/BackupCheck",
+                        new Change(
+                                "timeline.open(item.kind(), item.name()).envelope().getSerializedSize()",
+                                "timeline.store().list(\"\").size()")),
+                RestorePointsEqualTheStore.class);
+    }
+
+    @Test
+    void aRestoreSkipsWhatIsMissing() throws Exception {
+        CONTINUOUS.assertFound(
+                PlantedBug.inService(
+                        "a partial restore does not report missing changes",
+                        "backup/archive/RestorePoint",
+                        new Change("next.number() != previous.number()", "false"),
+                        new Change("recordedHash().orElse(sum[0]) != sum[0]", "false")),
+                BackupsEqualTheStore.class);
+    }
+
+    @Test
+    void theObjectsOfACloneCountAsOwn() throws Exception {
+        CONTINUOUS.assertFound(
+                PlantedBug.inService(
+                        "neither writer nor reader notices a fork",
+                        "backup/archive/Branch",
+                        new Change("return previous.number();", "continue;")),
+                RestorePointsEqualTheStore.class);
     }
 
     @Test

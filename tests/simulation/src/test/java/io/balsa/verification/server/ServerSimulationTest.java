@@ -82,6 +82,9 @@ class ServerSimulationTest {
                 List.of(
                         "continuous backup: an object is uploaded twice",
                         "continuous backup: restored to a time",
+                        "continuous backup: damaged",
+                        "continuous backup: a clone writes",
+                        "continuous backup: restored partially",
                         "continuous backup: a gap");
         BACKUP.verify(20, situations, 1);
     }

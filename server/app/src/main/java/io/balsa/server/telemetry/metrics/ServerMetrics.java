@@ -211,9 +211,14 @@ public final class ServerMetrics implements AutoCloseable {
                 ClusterHealth::getBackupOldestUnixSeconds);
         bindBackup(
                 "backup_revision",
-                "The latest revision that can be restored",
+                "The latest revision that was verified to be restorable",
                 health,
                 ClusterHealth::getBackupRevision);
+        bindBackup(
+                "backup_checked_timestamp_seconds",
+                "Unix time since which all that this revision needs has been read back",
+                health,
+                ClusterHealth::getBackupCheckedUnixSeconds);
     }
 
     private void bindBackup(

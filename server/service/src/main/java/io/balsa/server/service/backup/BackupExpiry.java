@@ -1,77 +1,121 @@
 package io.balsa.server.service.backup;
 
+import io.balsa.kv.store.mvcc.RevisionTimes;
 import io.balsa.server.service.backup.archive.DamagedObjectException;
 import io.balsa.server.service.backup.archive.ObjectName;
 import io.balsa.server.service.backup.archive.Timeline;
 import io.balsa.server.service.backup.archive.Timeline.Kind;
-import io.balsa.server.service.backup.archive.ValueObject;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.time.Instant;
+import java.nio.file.AccessDeniedException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /// Deletes what no moment within the retention needs: all that precedes the last checkpoint before
 /// it. Checkpoints go first, so that a crash leaves none without its objects. Values go last, so
 /// that a reader can tell by the change objects whether a checkpoint has arrived after its expiry.
-record BackupExpiry(Timeline timeline, BackupReadView leader) {
-    /// A clock that has jumped ahead must not delete the whole history at once.
+///
+/// What the store refuses to delete, as under an Object Lock, stays restorable until it does.
+///
+/// @param timeline without keys, because what expires may have been written with another one
+record BackupExpiry(Timeline timeline, BackupLog log) {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupExpiry.class);
+
+    /// Clocks that have all jumped ahead must not delete the whole history at once.
     private static final int CHECKPOINTS_PER_PASS = 2;
 
-    private static final int BATCH_NAMES = 1_000;
-
-    /// Blocks, and returns the checkpoints that are left.
+    /// Blocks.
     ///
-    /// @param checkpoints all, in order; at least one
-    List<ObjectName> deleteBefore(Instant cutoff, List<ObjectName> checkpoints) throws IOException {
-        var old = checkpoints.stream().takeWhile(name -> !name.time().isAfter(cutoff)).count();
-        var expired = Math.clamp(old - 1, 0, CHECKPOINTS_PER_PASS);
-        var kept = checkpoints.subList(expired, checkpoints.size());
-        if (old == 0) {
-            return kept;
-        }
-        // A later leader that did not see these checkpoints might build on an expired one.
-        leader.confirmLeadership();
-        timeline.delete(Kind.CHECKPOINTS, checkpoints.subList(0, expired));
-        deleteChangesBefore(kept.getFirst());
-        deleteValuesBefore(kept);
-        return kept;
-    }
-
-    private void deleteChangesBefore(ObjectName oldest) throws IOException {
-        List<String> expired;
-        do {
-            expired =
-                    timeline.list(Kind.CHANGES, BATCH_NAMES).stream()
-                            .filter(name -> isBefore(ObjectName.parse(name), oldest))
-                            .toList();
-            timeline.delete(Kind.CHANGES, expired);
-        } while (expired.size() == BATCH_NAMES);
-    }
-
-    /// A checkpoint names no older objects than the one before it in its term. So only the first of
-    /// each term is read. If one is unreadable, no values are deleted until it has expired.
-    private void deleteValuesBefore(List<ObjectName> kept) throws IOException {
-        var unused = new TreeSet<>(timeline.list(Kind.VALUES, Integer.MAX_VALUE));
-        unused.removeIf(name -> !isBefore(ValueObject.originOf(name), kept.getFirst()));
-        var terms = new HashSet<Long>();
-        try {
-            for (var checkpoint : kept) {
-                if (!unused.isEmpty() && terms.add(checkpoint.term())) {
-                    var values = timeline.readCheckpoint(checkpoint).values();
-                    values.forEach(each -> unused.remove(each.fileName()));
-                }
-            }
-        } catch (DamagedObjectException _) {
+    /// @param checkpoints all, in order
+    /// @param needed the value objects of the latest state
+    void deleteBefore(
+            long cutoffMillis,
+            long nowMillis,
+            List<ObjectName> checkpoints,
+            List<ObjectName> needed)
+            throws IOException {
+        var kept = new HashSet<String>();
+        var boundary = boundary(cutoffMillis, nowMillis, checkpoints, kept);
+        var oldest = log.oldest();
+        if (boundary == null || oldest == null) {
             return;
         }
-        timeline.delete(Kind.VALUES, List.copyOf(unused));
+        log.update(state ->
+                boundary.number() > oldest.number() ? state.setOldest(boundary.toString()) : state);
+        var first = boundary;
+        if (!delete(Kind.CHECKPOINTS, boundary, _ -> true)) {
+            first =
+                    timeline.list(Kind.CHECKPOINTS, 0, boundary.number()).names().stream()
+                            .findFirst()
+                            .orElse(boundary);
+            if (!addValues(first, kept)) {
+                return;
+            }
+        }
+        needed.forEach(name -> kept.add(name.key()));
+        ForkException.check(timeline.list(Kind.CHANGES, 0, first.number()).names(), List.of());
+        if (delete(Kind.CHANGES, first, _ -> true)) {
+            delete(Kind.VALUES, first, name -> !kept.contains(name.key()));
+        }
     }
 
-    private static boolean isBefore(@Nullable ObjectName name, ObjectName oldest) {
-        return name != null && name.compareTo(oldest) < 0;
+    /// The last intact checkpoint before the cutoff that later ones build on; null if there is
+    /// none.
+    private @Nullable ObjectName boundary(
+            long cutoffMillis, long nowMillis, List<ObjectName> checkpoints, Set<String> values)
+            throws IOException {
+        var latest = log.checkpoint();
+        var lastChildren = new HashMap<Long, ObjectName>();
+        checkpoints.forEach(name -> lastChildren.put(name.parent(), name));
+        // A time in the future is that of a wrong clock.
+        var old =
+                checkpoints.stream()
+                        .filter(name -> latest != null && name.number() <= latest.number())
+                        .filter(name -> name.millis() <= nowMillis + RevisionTimes.SKEW_MILLIS_MAX)
+                        .takeWhile(name -> name.millis() <= cutoffMillis)
+                        .filter(name ->
+                                name.parent() == 0 || name.equals(lastChildren.get(name.parent())))
+                        .toList();
+        for (var i = Math.min(CHECKPOINTS_PER_PASS, old.size() - 1);
+                i >= 0 && i < old.size();
+                i++) {
+            if (addValues(old.get(i), values)) {
+                return old.get(i);
+            }
+        }
+        return null;
+    }
+
+    /// Returns false if the checkpoint is damaged.
+    private boolean addValues(ObjectName checkpoint, Set<String> keys) throws IOException {
+        try {
+            timeline.open(Kind.CHECKPOINTS, checkpoint)
+                    .values()
+                    .forEach(each -> keys.add(each.name().key()));
+            return true;
+        } catch (DamagedObjectException _) {
+            return false;
+        }
+    }
+
+    /// Returns false if the store refuses.
+    private boolean delete(Kind kind, ObjectName before, Predicate<ObjectName> isUnused)
+            throws IOException {
+        try {
+            timeline.deleteIf(kind, before.number() - 1, isUnused);
+            return true;
+        } catch (AccessDeniedException refused) {
+            LOG.info(
+                    "an expired object of the backup may not be deleted yet: {}",
+                    refused.getMessage());
+            return false;
+        }
     }
 }

@@ -1,27 +1,25 @@
 package io.balsa.server.service.backup;
 
-import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.RevisionChanges;
-import io.balsa.kv.store.model.ValueUnavailableException;
-import io.balsa.kv.store.mvcc.KeyChangeLog;
-import io.balsa.server.service.backup.BackupReadView.State;
-import io.balsa.server.service.backup.archive.ChangeObject;
-import io.balsa.server.service.backup.archive.LeaseChanges;
+import io.balsa.kv.store.files.ChangeRecords;
+import io.balsa.kv.store.model.StateHash;
+import io.balsa.kv.store.model.ValueAddress;
+import io.balsa.kv.store.mvcc.RevisionTimes;
+import io.balsa.server.service.backup.BackupLog.View;
+import io.balsa.server.service.backup.ContinuousBackup.Parts;
+import io.balsa.server.service.backup.archive.Decoded;
 import io.balsa.server.service.backup.archive.LeaseTtls;
 import io.balsa.server.service.backup.archive.ObjectName;
-import io.balsa.server.service.backup.archive.RevisionMark;
 import io.balsa.server.service.backup.archive.Timeline;
 import io.balsa.server.service.backup.archive.Timeline.Kind;
+import io.balsa.server.service.backup.archive.Timeline.Sealed;
+import io.balsa.server.service.backup.format.Contents;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableMap;
 
 /// Uploads the change objects of one term, in order. Its methods block, and one thread at a time
 /// calls them.
@@ -31,183 +29,193 @@ import java.util.NavigableMap;
 /// others.
 final class ChangeUploader {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeUploader.class);
-    private static final int BATCH_CHANGES = 1_024;
 
-    /// A revision cannot be split. One that is larger than this many objects is left to a
-    /// checkpoint, which can.
-    private static final int REVISION_OBJECTS_MAX = 2;
+    /// A member with a larger heap may have written the object that a replacement stands for.
+    private static final int REPLACEMENT_OBJECTS_MAX = 8;
 
-    /// About what the numbers of a change take in an object.
-    private static final int CHANGE_BYTES = 8;
-
+    private final Parts parts;
+    private final BackupLog log;
     private final Timeline timeline;
-    private final BackupReadView leader;
-    private final KeyChangeLog log;
-    private final int objectBytes;
+    private @Nullable Sealed unsent;
 
-    /// What the backup ends with, once `unsent` is uploaded.
-    private long revision;
-
-    private long sequence;
-    private long lastMark;
-    private long authRevision = -1;
-    private @Nullable Unsent unsent;
-
-    /// Those that the objects of this term record.
+    /// What the objects so far record of the leases and users.
     private LeaseTtls leases = LeaseTtls.NONE;
 
-    /// Until then, the backup may have more from an earlier term.
-    private boolean hasRecordedAllLeases;
+    private long authRevision;
+
+    /// Until then, the backup may have other leases and users.
+    private boolean hasRecordedAll;
 
     /// Is told of each object that has been uploaded.
     @FunctionalInterface
     interface Listener {
-        void onUploaded(ObjectName name, int bytes);
+        /// @param millis a Unix time before the upload
+        void onUploaded(Sealed object, long millis);
     }
 
-    private record Unsent(ObjectName name, Bytes content) {}
-
-    /// @param revision the last one in the backup, or [ObjectName#GAP]
-    ChangeUploader(
-            Timeline timeline,
-            BackupReadView leader,
-            KeyChangeLog log,
-            int objectBytes,
-            long revision) {
-        this.timeline = timeline;
-        this.leader = leader;
+    ChangeUploader(Parts parts, BackupLog log, Timeline timeline) {
+        this.parts = parts;
         this.log = log;
-        this.objectBytes = objectBytes;
-        this.revision = revision;
+        this.timeline = timeline;
     }
 
-    /// Uploads all up to `state`.
-    ///
-    /// @param needsObject whether an object must end with `state` even if nothing has changed
-    /// @return whether one does
-    boolean upload(State state, boolean needsObject, Listener listener) throws IOException {
+    /// Makes the next upload end with a new object that has all leases and users.
+    void recordAll() {
+        hasRecordedAll = false;
+    }
+
+    /// Whether the latest object is still to be uploaded.
+    boolean isSending() {
+        return unsent != null;
+    }
+
+    /// Uploads all up to `view`.
+    void upload(View view, Listener listener) throws IOException {
         send(listener);
-        var current = LeaseTtls.of(state.content().leases());
-        var isUnchanged =
-                revision == state.mark().revision()
-                        && authRevision == state.content().auth().revision()
-                        && hasRecordedAllLeases
-                        && current.equals(leases);
-        if (isUnchanged && !needsObject) {
-            leader.onUploaded(state.marks().lastKey());
-            return false;
-        }
-        do {
-            unsent = encodeNext(state, current);
-            leader.onUploaded(lastMark);
+        var current = LeaseTtls.of(view.content().leases());
+        var cursor = new ChangeCursor(parts.replica().changes(), log.latest().end(), view.end());
+        while (!log.latest().end().equals(view.end())
+                || !hasRecordedAll
+                || authRevision != view.content().auth().revision()
+                || !current.isSameAs(leases)) {
+            var object = encode(cursor, view, current);
+            unsent = object;
+            log.update(state ->
+                    (object.name().isGap() ? state.clearOldest() : state)
+                            .setLatest(object.name().toString()));
             send(listener);
-        } while (lastMark < state.marks().lastKey());
-        return true;
+        }
     }
 
     private void send(Listener listener) throws IOException {
         var object = unsent;
         if (object != null) {
-            timeline.store().put(timeline.path(Kind.CHANGES, object.name), object.content.array());
+            log.flush();
+            var millis = parts.millis();
+            timeline.put(object);
             unsent = null;
-            listener.onUploaded(object.name, object.content.size());
+            listener.onUploaded(object, millis);
         }
     }
 
-    private Unsent encodeNext(State state, LeaseTtls current) throws IOException {
-        var last = state.mark().revision();
-        var encoder = new ChangeObject.Encoder();
-        var after = revision;
-        var end = after == ObjectName.GAP ? ObjectName.GAP : addChanges(encoder, last);
-        var marks = state.marks().tailMap(lastMark, false);
-        if (end == ObjectName.GAP) {
-            encoder = new ChangeObject.Encoder();
-            after = ObjectName.GAP;
-            end = last;
-            marks = marks.tailMap(marks.lastKey(), true);
+    private Sealed encode(ChangeCursor cursor, View view, LeaseTtls current) throws IOException {
+        var previous = log.latest();
+        var records =
+                previous.equals(ObjectName.ROOT)
+                        ? new ChangeRecords()
+                        : cursor.read(parts.objectBytes());
+        var isGap = cursor.position().equals(previous.end()) && !previous.end().equals(view.end());
+        if (isGap && previous.number() > 0) {
+            LOG.info(
+                    "the backup continues with a checkpoint, because revision {} is compacted or unreadable",
+                    previous.revision() + 1);
         }
-        var name = new ObjectName(leader.term(), ++sequence, after, end, timeOf(end, marks));
-        // The keys of an object that ends before `state` may also need leases that have ended by
+        var end = isGap ? view.end() : cursor.position();
+        var isLast = end.equals(view.end());
+        var contents = isGap ? Contents.newBuilder() : withMarks(records, previous.end(), end);
+        // The keys of an object that ends before `view` may also need leases that have ended by
         // then.
-        var recorded = end == last ? current : leases.max(current);
-        var leaseChanges =
-                LeaseChanges.between(hasRecordedAllLeases || end != last ? leases : null, recorded);
+        var recorded = isLast ? current : leases.max(current);
+        var isComplete = isLast && !hasRecordedAll;
+        recorded.addChanges(isComplete ? LeaseTtls.NONE : leases, contents)
+                .setHasAllLeases(isComplete);
+        var auth = view.content().auth();
+        if (isLast) {
+            contents.setSummary(view.summary());
+            if (isComplete || auth.revision() != authRevision) {
+                contents.setAuth(Decoded.encode(auth));
+            }
+        }
+        var millis = isLast ? view.millis() : timeOf(end);
+        var start = isGap ? ObjectName.GAP : previous.end();
+        var object =
+                parts.seal(
+                        timeline,
+                        Kind.CHANGES,
+                        contents,
+                        hash ->
+                                new ObjectName(
+                                        previous.number() + 1,
+                                        Timeline.chain(previous.id(), hash),
+                                        previous.id(),
+                                        start,
+                                        end,
+                                        millis,
+                                        0));
         leases = recorded;
-        hasRecordedAllLeases |= end == last;
-        revision = end;
-        return new Unsent(name, Bytes.owning(encoder.finish(name, take(marks), leaseChanges)));
+        authRevision = isLast ? auth.revision() : authRevision;
+        hasRecordedAll |= isLast;
+        return object;
     }
 
-    /// Adds whole revisions until the object is full. Returns the last, or [ObjectName#GAP] if the
-    /// next one cannot be added.
-    private long addChanges(ChangeObject.Encoder encoder, long last) {
-        var end = revision;
-        var endSize = encoder.size();
-        try {
-            while (end < last && (end == revision || encoder.size() < objectBytes)) {
-                var batch = log.onDisk(end + 1, last, BATCH_CHANGES);
-                if (batch.isEmpty()) {
-                    return skip(end, "it has been compacted");
-                }
-                for (var changes : batch) {
-                    if (changes.revision() != end + 1) {
-                        return skip(end, "it has been compacted");
-                    }
-                    if (bytes(changes) > (long) REVISION_OBJECTS_MAX * objectBytes) {
-                        return skip(end, "it is too large");
-                    }
-                    changes.list().forEach(change -> encoder.add(change.keyValue()));
-                    end = changes.revision();
-                    endSize = encoder.size();
-                    if (encoder.size() >= objectBytes) {
-                        break;
-                    }
-                }
-            }
-            return end;
-        } catch (ValueUnavailableException unavailable) {
-            encoder.truncate(endSize);
-            return skip(end, String.valueOf(unavailable.getMessage()));
+    private Contents.Builder withMarks(
+            ChangeRecords records, ValueAddress start, ValueAddress end) {
+        var contents = Decoded.with(records);
+        var times = parts.time().times();
+        for (var mark :
+                start.equals(end)
+                        ? List.<RevisionTimes.Mark>of()
+                        : times.covering(start.revision(), lastRevision(end))) {
+            contents.addMarksBuilder()
+                    .setRevision(mark.revision())
+                    .setAfterUnixMs(mark.afterMillis())
+                    .setUntilUnixMs(mark.untilMillis());
         }
+        return contents;
     }
 
-    private static long bytes(RevisionChanges changes) {
-        return changes.list().stream()
-                .mapToLong(change -> CHANGE_BYTES + change.keyValue().bytes())
-                .sum();
+    private long timeOf(ValueAddress end) {
+        var mark = parts.time().times().of(lastRevision(end));
+        return mark == null ? parts.millis() : mark.untilMillis();
     }
 
-    /// What precedes the revision is uploaded first.
-    private long skip(long end, String reason) {
-        if (end > revision) {
-            return end;
-        }
-        LOG.info(
-                "the backup continues with a checkpoint instead of revision {}: {}",
-                end + 1,
-                reason);
-        return ObjectName.GAP;
+    private static long lastRevision(ValueAddress end) {
+        return end.subRevision() == 0 ? end.revision() - 1 : end.revision();
     }
 
-    /// That of the last mark of this revision or, without one, of the next mark.
-    private static Instant timeOf(long end, NavigableMap<Long, RevisionMark> marks) {
-        var later = marks.values().stream().filter(mark -> mark.revision() >= end).toList();
-        var same = later.stream().filter(mark -> mark.revision() == end).toList();
-        return (same.isEmpty() ? later.getFirst() : same.getLast()).time();
-    }
-
-    /// The marks up to `revision`, with users and roles only where they have changed.
-    private List<RevisionMark> take(NavigableMap<Long, RevisionMark> marks) {
-        var taken = new ArrayList<RevisionMark>();
-        marks.forEach((number, mark) -> {
-            if (mark.revision() <= revision) {
-                var auth = mark.auth();
-                var next = auth == null ? authRevision : auth.revision();
-                taken.add(next == authRevision ? mark.withoutAuth() : mark);
-                authRevision = next;
-                lastMark = number;
+    /// Uploads the objects after `from` again, up to `to`, with the leases and users of now.
+    /// Returns false if the store no longer has their changes.
+    boolean replace(ObjectName from, ObjectName to, Listener listener) throws IOException {
+        recordAll();
+        var view = log.read();
+        var isGap = from.end().equals(ObjectName.GAP);
+        var cursor =
+                new ChangeCursor(
+                        parts.replica().changes(), isGap ? to.end() : from.end(), to.end());
+        for (var previous = from; previous.number() < to.number(); ) {
+            var isLast = previous.number() + 1 == to.number();
+            var start = cursor.position();
+            var records =
+                    cursor.read((isLast ? REPLACEMENT_OBJECTS_MAX : 1L) * parts.objectBytes());
+            var end = cursor.position();
+            if (!end.equals(to.end()) && (isLast || end.equals(start))) {
+                return false;
             }
-        });
-        return taken;
+            var contents =
+                    withMarks(records, start, end).setAuth(Decoded.encode(view.content().auth()));
+            LeaseTtls.NONE
+                    .max(LeaseTtls.of(view.content().leases()))
+                    .addChanges(LeaseTtls.NONE, contents);
+            // A repeated attempt must choose the same ids, or it would look like a second writer.
+            var id =
+                    isLast
+                            ? to.id()
+                            : Timeline.chain(
+                                    previous.id(),
+                                    StateHash.mix(end.revision(), end.subRevision()));
+            var name =
+                    previous.next(
+                            id,
+                            end,
+                            isLast && to.millis() > 0
+                                    ? to.millis()
+                                    : Math.max(previous.millis(), timeOf(end)));
+            var object = parts.seal(timeline, Kind.CHANGES, contents, _ -> name);
+            var millis = parts.millis();
+            timeline.put(object);
+            listener.onUploaded(object, millis);
+            previous = name;
+        }
+        return true;
     }
 }

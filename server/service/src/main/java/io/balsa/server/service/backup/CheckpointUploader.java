@@ -1,24 +1,34 @@
 package io.balsa.server.service.backup;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import io.balsa.kv.store.files.ChangeRecords;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.server.service.backup.BackupReadView.State;
-import io.balsa.server.service.backup.archive.CheckpointObject;
-import io.balsa.server.service.backup.archive.DamagedObjectException;
+import io.balsa.kv.store.model.ValueAddress;
+import io.balsa.server.service.backup.BackupLog.View;
+import io.balsa.server.service.backup.ContinuousBackup.Parts;
+import io.balsa.server.service.backup.archive.Decoded;
 import io.balsa.server.service.backup.archive.LeaseTtls;
 import io.balsa.server.service.backup.archive.ObjectName;
 import io.balsa.server.service.backup.archive.Timeline;
 import io.balsa.server.service.backup.archive.Timeline.Kind;
 import io.balsa.server.service.backup.archive.ValueObject;
-import io.balsa.server.service.backup.archive.ValueObject.Address;
+import io.balsa.server.service.backup.format.Contents;
 import io.balsa.server.service.backup.snapshot.Progress;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 
 /// Uploads checkpoints, and of their values only those that the backup lacks. Its methods block,
@@ -34,39 +44,35 @@ final class CheckpointUploader {
     /// What a key-value is counted as in addition to its key and value, while it is held.
     private static final int KEY_VALUE_OVERHEAD_BYTES = 64;
 
+    private final Parts parts;
     private final Timeline timeline;
     private final int objectBytes;
+    private final ObjLongConsumer<ValueObject> listener;
 
     /// The value objects that the next checkpoint may name, in order. After a failure, they include
     /// those that it has uploaded.
     private List<ValueObject> reusable = List.of();
 
-    CheckpointUploader(Timeline timeline, int objectBytes) {
+    /// @param listener is told of each new value object, with a Unix time before its upload
+    CheckpointUploader(Parts parts, Timeline timeline, ObjLongConsumer<ValueObject> listener) {
+        this.parts = parts;
         this.timeline = timeline;
-        this.objectBytes = objectBytes;
+        this.objectBytes = parts.objectBytes();
+        this.listener = listener;
     }
 
-    /// Reads the latest checkpoint, and returns whether all its objects exist. It must not be later
-    /// than the state that is uploaded next.
-    boolean inspect(ObjectName checkpoint) throws IOException {
-        try {
-            var values = timeline.readCheckpoint(checkpoint).values();
-            reusable = reusable.isEmpty() ? values : reusable;
-            return existing(values).size() == values.size();
-        } catch (DamagedObjectException _) {
-            return false;
-        }
+    /// @param values of a checkpoint that is not later than the next one
+    void reuse(List<ValueObject> values) {
+        reusable = values;
     }
 
-    private List<ValueObject> existing(List<ValueObject> values) throws IOException {
-        var names = new HashSet<>(timeline.list(Kind.VALUES, Integer.MAX_VALUE));
-        return values.stream().filter(each -> names.contains(each.fileName())).toList();
-    }
-
-    /// @param name of the change object that ends with `state`
-    void upload(ObjectName name, State state, Progress progress) throws IOException {
-        var pass = new Pass(name, new ArrayDeque<>(existing(reusable)));
-        var content = state.content();
+    /// Uploads the values that the backup lacks, and returns all that a checkpoint must name.
+    ///
+    /// @param name of the change object that ends with `view`
+    List<ValueObject> uploadValues(ObjectName name, View view, Progress progress)
+            throws IOException {
+        var pass = new Pass(name, new ArrayDeque<>(reusable));
+        var content = view.content();
         try {
             var bytes = new long[1];
             content.keyValuesAt(
@@ -74,7 +80,7 @@ final class CheckpointUploader {
                     keyValue -> {
                         pass.add(keyValue);
                         bytes[0] += keyValue.bytes();
-                        progress.report("uploading", (double) bytes[0] / state.liveBytes());
+                        progress.report("uploading", (double) bytes[0] / view.liveBytes());
                     });
             pass.finish();
         } catch (UncheckedIOException failure) {
@@ -82,8 +88,99 @@ final class CheckpointUploader {
         } finally {
             reusable = Stream.concat(pass.named.stream(), pass.candidates.stream()).toList();
         }
-        var leases = LeaseTtls.of(content.leases());
-        timeline.putCheckpoint(name, new CheckpointObject(state.mark(), leases, pass.named));
+        return pass.named;
+    }
+
+    /// Completes a checkpoint, and returns its name.
+    ObjectName upload(ObjectName name, View view, List<ValueObject> values) throws IOException {
+        var contents =
+                LeaseTtls.of(view.content().leases())
+                        .addChanges(LeaseTtls.NONE, Contents.newBuilder())
+                        .setAuth(Decoded.encode(view.content().auth()))
+                        .setSummary(view.summary());
+        var envelope = parts.envelope();
+        values.forEach(each -> envelope.addValues(each.reference()));
+        var object = timeline.seal(Kind.CHECKPOINTS, envelope, contents.build(), _ -> name);
+        timeline.put(object);
+        return object.name();
+    }
+
+    /// Uploads value objects again, with what the store still has of them. Returns whether that was
+    /// all.
+    boolean replace(List<ValueObject> damaged, View view, Progress progress) throws IOException {
+        var content = view.content();
+        var byRevision =
+                damaged.stream()
+                        .collect(
+                                groupingBy(
+                                        each ->
+                                                Math.max(
+                                                        each.name().revision(),
+                                                        content.compactedRevision()),
+                                        TreeMap::new,
+                                        toList()));
+        var isComplete = true;
+        for (var group : byRevision.entrySet()) {
+            var replacement = new Replacement(group.getValue());
+            try {
+                content.keyValuesAt(
+                        group.getKey(),
+                        keyValue -> {
+                            replacement.add(keyValue);
+                            progress.report("repairing", 0);
+                        });
+                replacement.finishBefore(view.end());
+            } catch (UncheckedIOException failure) {
+                throw failure.getCause();
+            }
+            isComplete &= replacement.isComplete;
+        }
+        return isComplete;
+    }
+
+    private ObjectName put(ObjectName name, List<KeyValue> keyValues) {
+        var records = new ChangeRecords();
+        keyValues.forEach(records::add);
+        try {
+            var object = parts.seal(timeline, Kind.VALUES, Decoded.with(records), _ -> name);
+            timeline.put(object);
+            return object.name();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /// Sorts key-values, which come in revision order, into the objects that held them.
+    private final class Replacement {
+        private final SequencedMap<ValueObject, List<KeyValue>> open = new LinkedHashMap<>();
+        private final Deque<ValueObject> later;
+        private boolean isComplete = true;
+
+        Replacement(List<ValueObject> objects) {
+            later =
+                    new ArrayDeque<>(
+                            objects.stream()
+                                    .sorted(Comparator.comparing(ValueObject::first))
+                                    .toList());
+        }
+
+        void add(KeyValue keyValue) {
+            finishBefore(ValueAddress.of(keyValue));
+            open.values().forEach(found -> found.add(keyValue));
+        }
+
+        void finishBefore(ValueAddress address) {
+            while (!later.isEmpty() && !address.isBefore(later.getFirst().first())) {
+                open.put(later.removeFirst(), new ArrayList<>());
+            }
+            for (var object : List.copyOf(open.keySet())) {
+                if (object.last().isBefore(address)) {
+                    var found = requireNonNull(open.remove(object));
+                    isComplete &= found.size() == object.count();
+                    put(object.name(), found);
+                }
+            }
+        }
     }
 
     /// Merges the key-values, which come in revision order, with the existing objects.
@@ -104,7 +201,7 @@ final class CheckpointUploader {
         }
 
         void add(KeyValue keyValue) {
-            var address = Address.of(keyValue);
+            var address = ValueAddress.of(keyValue);
             while (!candidates.isEmpty() && candidates.getFirst().last().compareTo(address) < 0) {
                 decide(candidates.removeFirst());
             }
@@ -146,11 +243,11 @@ final class CheckpointUploader {
             if (unsent.isEmpty()) {
                 return;
             }
-            try {
-                named.add(timeline.putValues(ValueObject.fileName(name, named.size()), unsent));
-            } catch (IOException failure) {
-                throw new UncheckedIOException(failure);
-            }
+            var millis = parts.millis();
+            var random = name.with(parts.runtime().random().nextLong(), name.id());
+            var object = ValueObject.of(put(random, unsent), unsent);
+            named.add(object);
+            listener.accept(object, millis);
             unsent.clear();
             unsentBytes = 0;
         }

@@ -1,9 +1,14 @@
 package io.balsa.server.service.backup;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import io.balsa.kv.store.files.Pin;
-import io.balsa.server.service.backup.BackupReadView.State;
-import io.balsa.server.service.backup.archive.ObjectName;
-import io.balsa.server.service.backup.archive.Timeline;
+import io.balsa.kv.store.model.ValueUnavailableException;
+import io.balsa.server.service.backup.BackupLog.View;
+import io.balsa.server.service.backup.ContinuousBackup.Parts;
+import io.balsa.server.service.backup.format.BackupState;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -12,235 +17,242 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
-/// The backup during one term of leadership, once its destination has been listed. It decides when
-/// a checkpoint is due, and knows what is restorable. Thread-safe.
-///
-/// Changes and checkpoints are uploaded by separate background tasks, so that a checkpoint of many
-/// gigabytes does not delay the changes. The second task also verifies that the backup is still
-/// complete, and deletes what has expired.
+/// The timers and the status of the backup during one term of leadership. One background task at a
+/// time does all the work; a long checkpoint pauses for the uploads of changes.
 final class TermBackup {
     private static final Logger LOG = LoggerFactory.getLogger(TermBackup.class);
+    private static final long RETRY_NANOS = SECONDS.toNanos(1);
+    private static final long PIN_NANOS_MAX = MINUTES.toNanos(1);
 
-    /// Bounds the number of change objects that a restore reads, if the store changes slowly.
-    private static final Duration CHECKPOINT_INTERVAL = Duration.ofHours(1);
+    private final Parts parts;
+    private final long term;
+    private final Supplier<BackupSettings> settings;
+    private final long startNanos;
 
-    /// If it changes quickly, a checkpoint follows changes of the store's size, or of this many
-    /// objects.
-    private static final int CHECKPOINT_OBJECTS_MIN = 16;
+    /// Keeps the changes that are not uploaded readable, even if they are compacted.
+    private final AtomicReference<@Nullable Pin> pin;
 
-    /// The destination is inspected once in this many intervals: every ten minutes by default.
-    private static final int INTERVALS_PER_INSPECTION = 120;
+    private volatile Known known = new Known(null, 0, BackupStatus.unknown());
+    private volatile long uploadedNanos;
+    private volatile long dueNanos;
+    private volatile long authRevision = -1;
+    private volatile boolean isWorking;
 
-    private final ContinuousBackup.Parts parts;
-    private final BackupReadView leader;
-    private final Timeline timeline;
-    private final ChangeUploader changes;
-    private final CheckpointUploader checkpoints;
-    private final UploadFailureLog failures = new UploadFailureLog(LOG, "the backup's checkpoints");
-
-    // Guarded by this.
-    private @Nullable ObjectName lastChanges;
-    private @Nullable ObjectName lastCheckpoint;
-    private @Nullable Instant oldest;
-
-    /// The last object that needs a checkpoint at or after it; null if the backup is complete.
-    private @Nullable ObjectName gap;
-
-    private long bytesSinceCheckpoint;
-    private long uploadedNanos;
+    // Confined to the background task.
+    private final UploadFailureLog uploadFailures = new UploadFailureLog(LOG, "upload the backup");
+    private final UploadFailureLog otherFailures =
+            new UploadFailureLog(LOG, "checkpoint or check the backup");
+    private @Nullable BackupLog log;
+    private @Nullable TimelineBackup timeline;
     private long uploadedRevision;
-    private @Nullable Restorable restorable;
-    private boolean isMaintaining;
-    private long inspectionDueNanos;
+    private boolean isCurrent;
 
-    /// The backup has all that was acknowledged before `nanos`.
-    record Restorable(long nanos, BackupStatus.Span span) {}
+    /// @param nanos the backup has all that was acknowledged before; null if that is unknown
+    /// @param behindMillis see [BackupState#getBehindUnixMs]
+    /// @param status without its age
+    private record Known(@Nullable Long nanos, long behindMillis, BackupStatus status) {}
 
-    /// Finds out where the previous leader has stopped. Blocks.
-    TermBackup(ContinuousBackup.Parts parts, BackupReadView leader) throws IOException {
+    TermBackup(Parts parts, long term, Supplier<BackupSettings> settings) {
         this.parts = parts;
-        this.leader = leader;
-        this.timeline = Timeline.of(parts.destination(), parts.cluster(), leader.timeline());
-        this.checkpoints = new CheckpointUploader(timeline, parts.objectBytes());
-        this.inspectionDueNanos = parts.runtime().scheduler().nanoTime();
-        var all = timeline.checkpoints();
-        var checkpoint = all.isEmpty() ? null : all.getLast();
-        var later = timeline.changesAfter(checkpoint);
-        var last = later.isEmpty() ? checkpoint : later.getLast();
-        if (last != null && !leader.follows(last)) {
-            leader.abandonTimeline();
-            throw new IOException(
-                    ("the timeline %s is ahead of this cluster, which must run on an older copy of"
-                                    + " its data; starting a new timeline")
-                            .formatted(timeline.name()));
+        this.term = term;
+        this.settings = settings;
+        this.startNanos = parts.nanos();
+        this.uploadedNanos = startNanos;
+        this.dueNanos = startNanos;
+        this.pin = new AtomicReference<>(parts.replica().pin());
+    }
+
+    /// Starts what is due. Returns false if the term is over. Call it on the scheduler thread.
+    boolean poll() {
+        var isLeading = parts.leads(term);
+        var now = parts.nanos();
+        if (!isLeading
+                || now - uploadedNanos > settings.get().interval().toNanos() + PIN_NANOS_MAX) {
+            replacePin(null);
         }
-        this.lastChanges = last;
-        this.lastCheckpoint = checkpoint;
-        this.oldest = all.isEmpty() ? null : all.getFirst().time();
-        this.gap = checkpoint != null && reaches(checkpoint, later, last) ? null : last;
-        var revision = last == null ? ObjectName.GAP : last.revision();
-        leader.continueAfter(revision);
-        this.changes =
-                new ChangeUploader(
-                        timeline, leader, parts.replica().changes(), parts.objectBytes(), revision);
+        if (isLeading && !isWorking && isUploadDue()) {
+            isWorking = true;
+            parts.runtime().background().execute(this::work);
+        }
+        return isLeading;
     }
 
-    private static boolean reaches(
-            ObjectName checkpoint, List<ObjectName> later, @Nullable ObjectName wanted) {
-        var chain = Timeline.chain(checkpoint, later);
-        var end = chain.isEmpty() ? checkpoint : chain.getLast();
-        return wanted == null || end.compareTo(wanted) >= 0;
+    /// Changes of users have no revision, so only their upload tells when they happened.
+    private boolean isUploadDue() {
+        return parts.nanos() - dueNanos >= 0 || parts.replica().auth().revision() != authRevision;
     }
 
-    /// Null until this term has caught up. The names of its predecessor's objects do not tell how
-    /// far behind they are: their time may be that of a much later revision.
-    synchronized @Nullable Restorable restorable() {
-        return restorable;
+    boolean holdsPin() {
+        return pin.get() != null;
     }
 
-    /// Uploads the changes up to now, and starts what else is due. Blocks.
-    void upload(BackupSettings settings) throws IOException {
-        var pin = parts.replica().pin();
-        State checkpoint = null;
-        try {
-            var state = leader.read();
-            var hasObject =
-                    changes.upload(state, isCheckpointDue(state, settings), this::onUploaded);
-            onCaughtUp(state);
-            checkpoint = hasObject && isCheckpointDue(state, settings) ? state : null;
+    private void replacePin(@Nullable Pin next) {
+        var held = pin.getAndSet(next);
+        if (held != null) {
+            held.close();
+        }
+        if (next != null && !parts.leads(term)) {
+            replacePin(null);
+        }
+    }
+
+    /// Thread-safe.
+    BackupStatus status() {
+        var current = known;
+        var since = current.nanos;
+        var age = Duration.ofNanos(parts.nanos() - (since == null ? startNanos : since));
+        var behind = Duration.ofMillis(parts.millis() - current.behindMillis);
+        var isOlder = since == null && current.behindMillis != 0 && behind.compareTo(age) > 0;
+        return current.status.withAge(isOlder ? behind : age);
+    }
+
+    private void work() {
+        try (var _ = parts.replica().pin()) {
+            try {
+                maintain(upload());
+            } catch (ForkException _) {
+                requireNonNull(timeline).leave(settings.get().retention());
+                isCurrent = false;
+                dueNanos = parts.nanos();
+            } finally {
+                publish();
+            }
+            recordWhetherBehind();
+            otherFailures.onSuccess();
+        } catch (IOException | RuntimeException failure) {
+            if (parts.leads(term) && isCurrent) {
+                otherFailures.onFailure(failure, parts.nanos());
+            }
         } finally {
-            // Also after a failure: if the destination is full, expiry makes room.
-            startMaintenance(checkpoint, pin, settings);
+            isWorking = false;
         }
     }
 
-    private synchronized void onUploaded(ObjectName name, int bytes) {
-        lastChanges = name;
-        gap = name.after() == ObjectName.GAP ? name : gap;
-        bytesSinceCheckpoint += bytes;
-    }
-
-    private synchronized boolean isCheckpointDue(State state, BackupSettings settings) {
-        if (isMaintaining || gap != null || lastCheckpoint == null) {
-            return !isMaintaining;
+    /// Returns the state that the backup ends with; null after a failure.
+    private @Nullable View upload() {
+        var began = parts.nanos();
+        authRevision = parts.replica().auth().revision();
+        dueNanos = began + settings.get().interval().toNanos();
+        var next = parts.replica().pin();
+        try {
+            var view = connect().catchUp();
+            replacePin(next);
+            next = null;
+            uploadedNanos = view.nanos();
+            uploadedRevision = view.content().revision();
+            isCurrent = true;
+            uploadFailures.onSuccess();
+            return view;
+        } catch (IOException | CompletionException | ValueUnavailableException failure) {
+            isCurrent = false;
+            dueNanos = parts.nanos() + RETRY_NANOS;
+            if (parts.leads(term)) {
+                uploadFailures.onFailure(failure, parts.nanos());
+            }
+            return null;
+        } finally {
+            if (next != null) {
+                next.close();
+            }
+            publish();
         }
-        var age = Duration.between(lastCheckpoint.time(), state.mark().time()).abs();
-        var isOld =
-                age.compareTo(CHECKPOINT_INTERVAL) >= 0 || age.compareTo(settings.retention()) >= 0;
-        var bytesMax =
-                Math.max(state.liveBytes(), (long) CHECKPOINT_OBJECTS_MIN * parts.objectBytes());
-        return !lastCheckpoint.equals(lastChanges) && (isOld || bytesSinceCheckpoint >= bytesMax);
     }
 
-    private synchronized void onCaughtUp(State state) {
-        uploadedNanos = state.nanos();
-        uploadedRevision = state.mark().revision();
-        updateRestorable();
+    private TimelineBackup connect() throws IOException {
+        if (log == null) {
+            log = new BackupLog(parts, term);
+            publish();
+        }
+        var destination = parts.archive().keys().fingerprint(settings.get().location().url());
+        log.update(state -> {
+            if (state.getDestination() != destination) {
+                state.setDestination(destination).clearCheckpoint().clearOldest();
+            }
+            return state.getTimeline().isEmpty() ? state.setTimeline(parts.newTimeline()) : state;
+        });
+        if (timeline == null || !timeline.name().equals(log.state().getTimeline())) {
+            timeline = new TimelineBackup(parts, log);
+            recordWhetherBehind();
+        }
+        return timeline;
     }
 
-    /// @param checkpoint the state that the last change object ends with; null if none is due
-    /// @param pin is closed when it is no longer needed
-    private synchronized void startMaintenance(
-            @Nullable State checkpoint, Pin pin, BackupSettings settings) {
-        var last = lastChanges;
-        var isInspectionDue = parts.runtime().scheduler().nanoTime() - inspectionDueNanos >= 0;
-        if (last == null || isMaintaining || (checkpoint == null && !isInspectionDue)) {
-            pin.close();
+    /// Also after a failure: if the destination is full, expiry makes room.
+    private void maintain(@Nullable View view) throws IOException {
+        var current = timeline;
+        if (current == null) {
             return;
         }
-        isMaintaining = true;
-        parts.runtime().background().execute(() -> maintain(last, checkpoint, pin, settings));
-    }
-
-    private synchronized void updateRestorable() {
-        if (gap == null && oldest != null) {
-            var span = new BackupStatus.Span(oldest, uploadedRevision);
-            restorable = new Restorable(uploadedNanos, span);
-        }
-    }
-
-    private void maintain(
-            ObjectName last, @Nullable State checkpoint, Pin pin, BackupSettings settings) {
-        var runtime = parts.runtime();
-        var all = new ArrayList<ObjectName>();
+        recordWhetherBehind();
         try {
-            try (pin) {
-                all.addAll(listCheckpoints(last));
-                inspect(all, last);
-                if (checkpoint != null) {
-                    var scan = new PacedScan("a checkpoint", runtime, () -> !leader.isLeading());
-                    checkpoints.upload(last, checkpoint, scan);
-                    all.add(last);
-                    onCheckpoint(last, all.getFirst());
-                }
-            } finally {
-                expire(all, settings);
+            if (view != null && current.isCheckpointDue(settings.get())) {
+                var scan = new PacedScan("a checkpoint", parts.runtime(), () -> !parts.leads(term));
+                current.checkpoint(
+                        view,
+                        (step, part) -> {
+                            scan.report(step, part);
+                            if (isUploadDue()) {
+                                upload();
+                            }
+                        });
+                publish();
             }
-            failures.onSuccess();
-        } catch (IOException | RuntimeException failure) {
-            if (leader.isLeading()) {
-                failures.onFailure(failure, runtime.scheduler().nanoTime());
-            }
-        } finally {
-            synchronized (this) {
-                isMaintaining = false;
-            }
+        } catch (IOException failure) {
+            current.inspect(settings.get());
+            throw failure;
         }
+        current.inspect(settings.get());
     }
 
-    /// Fails if a later leader has uploaded one. Its value objects must not be reused: they lack
-    /// the values that were overwritten after `last`.
-    private List<ObjectName> listCheckpoints(ObjectName last) throws IOException {
-        var all = timeline.checkpoints();
-        if (!all.isEmpty() && all.getLast().compareTo(last) > 0) {
-            throw new IOException("another leader has uploaded the checkpoint " + all.getLast());
+    /// So that elections do not hide an outage.
+    private void recordWhetherBehind() {
+        var isBehind = !isCurrent || timeline == null || !timeline.isRestorable();
+        var since = parts.millis() - status().age().toMillis();
+        requireNonNull(log)
+                .update(state ->
+                        state.setBehindUnixMs(
+                                !isBehind
+                                        ? 0
+                                        : state.getBehindUnixMs() == 0
+                                                ? since
+                                                : state.getBehindUnixMs()));
+    }
+
+    /// During a gap that is no damage, the earlier point stays restorable.
+    private void publish() {
+        var current = timeline;
+        var recorded = log;
+        if (recorded == null) {
+            return;
         }
-        return all;
-    }
-
-    private void expire(List<ObjectName> all, BackupSettings settings) throws IOException {
-        if (!all.isEmpty() && isComplete()) {
-            var cutoff = parts.runtime().wallClock().instant().minus(settings.retention());
-            onExpired(
-                    new BackupExpiry(timeline, leader).deleteBefore(cutoff, all).getFirst(),
-                    settings);
+        var before = known;
+        var isOwn = current != null && current.name().equals(recorded.state().getTimeline());
+        var nanos = before.nanos;
+        var span = before.status.span();
+        if (current == null || !isOwn || current.isDamaged() || recorded.checkpoint() == null) {
+            span = null;
+        } else if (isCurrent && current.isRestorable()) {
+            nanos = uploadedNanos;
+            span =
+                    new BackupStatus.Span(
+                            requireNonNull(recorded.oldest()).time(),
+                            uploadedRevision,
+                            Instant.ofEpochMilli(current.checkedMillis()));
         }
-    }
-
-    /// Objects may have been deleted, or the key may have changed.
-    private void inspect(List<ObjectName> all, ObjectName last) throws IOException {
-        var checkpoint = all.isEmpty() ? null : all.getLast();
-        var isIntact =
-                checkpoint != null
-                        && checkpoints.inspect(checkpoint)
-                        && reaches(checkpoint, timeline.changesAfter(checkpoint), last);
-        synchronized (this) {
-            if (!isIntact && gap == null) {
-                LOG.warn("objects of the backup are missing or unreadable; uploading a checkpoint");
-                gap = last;
-                restorable = null;
-            }
-        }
-    }
-
-    private synchronized boolean isComplete() {
-        return gap == null;
-    }
-
-    private synchronized void onCheckpoint(ObjectName name, ObjectName first) {
-        lastCheckpoint = name;
-        oldest = first.time();
-        bytesSinceCheckpoint = 0;
-        gap = gap != null && gap.compareTo(name) > 0 ? gap : null;
-        updateRestorable();
-    }
-
-    private synchronized void onExpired(ObjectName first, BackupSettings settings) {
-        oldest = first.time();
-        var pause = settings.interval().multipliedBy(INTERVALS_PER_INSPECTION);
-        inspectionDueNanos = parts.runtime().scheduler().nanoTime() + pause.toNanos();
+        known =
+                new Known(
+                        nanos,
+                        recorded.state().getBehindUnixMs(),
+                        new BackupStatus(
+                                Duration.ZERO,
+                                span,
+                                recorded.state().getTimeline(),
+                                current != null && current.isDamaged(),
+                                current == null ? List.of() : current.alarms()));
     }
 }

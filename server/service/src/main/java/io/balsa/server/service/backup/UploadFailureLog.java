@@ -15,7 +15,7 @@ final class UploadFailureLog {
     private boolean isFailing;
     private long loggedNanos;
 
-    /// @param subject what is uploaded
+    /// @param subject what is done
     UploadFailureLog(Logger log, String subject) {
         this.log = log;
         this.subject = subject;
@@ -25,17 +25,14 @@ final class UploadFailureLog {
         if (!isFailing || nanos - loggedNanos >= INTERVAL_NANOS) {
             isFailing = true;
             loggedNanos = nanos;
-            log.warn(
-                    "cannot upload {}; retrying: {}",
-                    subject,
-                    FailureCauses.of(failure).toString());
+            log.warn("cannot {}; retrying: {}", subject, FailureCauses.of(failure).toString());
         }
     }
 
     void onSuccess() {
         if (isFailing) {
             isFailing = false;
-            log.info("uploading {} again", subject);
+            log.info("can {} again", subject);
         }
     }
 }

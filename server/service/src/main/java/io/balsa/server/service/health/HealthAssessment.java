@@ -270,7 +270,30 @@ final class HealthAssessment {
         if (isRestorable) {
             verdict.setBackupAgeSeconds(backups.getAgeSeconds())
                     .setBackupOldestUnixSeconds(backups.getOldestUnixSeconds())
-                    .setBackupRevision(backups.getRevision());
+                    .setBackupRevision(backups.getRevision())
+                    .setBackupCheckedUnixSeconds(backups.getCheckedUnixSeconds());
+        }
+        if (!backups.getTimeline().isEmpty()) {
+            verdict.setBackupTimeline(backups.getTimeline());
+        }
+        var end =
+                " This is reported for a day, or until %s/changes/notice-* is deleted."
+                        .formatted(backups.getTimeline());
+        if (!backups.getFork().isEmpty()) {
+            add(
+                    Kind.BACKUP_FORKED,
+                    null,
+                    backups.getFork(),
+                    "Give copies of the cluster another backup.url, or none. A restore of this cluster must name the timeline %s.%s"
+                            .formatted(backups.getTimeline(), end));
+        }
+        if (!backups.getDamage().isEmpty()) {
+            add(
+                    Kind.BACKUP_DAMAGED,
+                    null,
+                    "in the backup, " + backups.getDamage(),
+                    "Find out what changes or deletes objects at backup.url, such as a lifecycle rule."
+                            + end);
         }
         if (backups.getAgeSeconds() > backups.getIntervalSeconds() + BACKUP_GRACE_SECONDS) {
             add(

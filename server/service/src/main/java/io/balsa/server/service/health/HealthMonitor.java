@@ -9,6 +9,7 @@ import io.balsa.raft.core.Timing;
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftState;
 import io.balsa.server.service.backup.ContinuousBackup;
+import io.balsa.server.service.backup.archive.Notice;
 import io.balsa.server.service.health.PeerReports.Known;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.store.ReplicatedStore;
@@ -37,8 +38,7 @@ import java.util.function.Supplier;
 /// assesses the reports that reach it, and names itself as the source.
 ///
 /// Nothing here is persisted. The leader's autopilot acts on the same [ClusterView], but only the
-/// Raft core decides whether a change is safe, so a wrong view endangers no data. The reports also
-/// carry the times of the revisions that wait for the [ContinuousBackup].
+/// Raft core decides whether a change is safe, so a wrong view endangers no data.
 public final class HealthMonitor {
     private static final long POLL_NANOS = MILLISECONDS.toNanos(250);
     private static final int POLLS_PER_REPORT = 4;
@@ -222,26 +222,8 @@ public final class HealthMonitor {
             if (verdict != null) {
                 report.setVerdict(verdict);
             }
-            if (parts.backups != null) {
-                inheritBackupAge(parts.backups, state);
-                parts.backups.exchangeMarks(backupsOfPeers(state), report.getBackupsBuilder());
-            }
             transport.broadcast(state, report.build());
         }
-    }
-
-    private void inheritBackupAge(ContinuousBackup backups, RaftState state) {
-        state.membership().members().stream()
-                .map(peers::of)
-                .filter(Known::isFresh)
-                .forEach(
-                        known -> backups.inheritAge(known.report().getBackups(), known.ageNanos()));
-    }
-
-    private List<HealthReport.Backups> backupsOfPeers(RaftState state) {
-        return state.membership().members().stream()
-                .map(member -> peers.of(member).report().getBackups())
-                .toList();
     }
 
     private void recordCommit(long index) {
@@ -302,14 +284,26 @@ public final class HealthMonitor {
         var report = HealthReport.Backups.newBuilder();
         report.setIntervalSeconds(backups.interval().toSeconds());
         var status = backups.status();
-        report.setAgeSeconds((status == null ? backups.knownAge() : status.age()).toSeconds());
-        if (status != null) {
-            var span = status.span();
-            if (span != null) {
-                report.setOldestUnixSeconds(span.oldest().getEpochSecond());
-                report.setRevision(span.revision());
-            }
+        if (status == null) {
+            return report.build();
         }
-        return report.build();
+        var span = status.span();
+        if (span != null) {
+            report.setOldestUnixSeconds(span.oldest().getEpochSecond())
+                    .setRevision(span.revision())
+                    .setCheckedUnixSeconds(span.checked().getEpochSecond());
+        }
+        for (var notice : status.alarms()) {
+            var _ =
+                    notice.kind() == Notice.Kind.FORK
+                            ? report.setFork(notice.description())
+                            : report.setDamage(notice.description());
+        }
+        if (status.isDamaged()) {
+            report.setDamage("objects are damaged, and are being uploaded again");
+        }
+        return report.setAgeSeconds(status.age().toSeconds())
+                .setTimeline(status.timeline())
+                .build();
     }
 }

@@ -324,6 +324,7 @@ public final class Member implements AutoCloseable {
                 new ContinuousBackup.Parts(
                         store,
                         replica,
+                        time,
                         environment.cluster(),
                         destination,
                         environment.tuning().backupObjectBytes(),

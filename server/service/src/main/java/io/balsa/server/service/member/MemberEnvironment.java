@@ -1,6 +1,6 @@
 package io.balsa.server.service.member;
 
-import io.balsa.server.service.backup.archive.ObjectStore;
+import io.balsa.server.service.backup.archive.Archive;
 import io.balsa.server.service.health.DiskProbe;
 import io.balsa.server.service.pipeline.AuditSink;
 import io.balsa.server.service.runtime.ServiceRuntime;
@@ -27,5 +27,5 @@ public record MemberEnvironment(
     /// The files of a member, other than its log and its snapshots.
     ///
     /// @param backups the destination of the continuous backup; null if there is none
-    public record Disks(DiskProbe.Target probe, @Nullable ObjectStore backups) {}
+    public record Disks(DiskProbe.Target probe, @Nullable Archive backups) {}
 }

@@ -22,6 +22,11 @@ public record Tuning(
             new Tuning(
                     Passwords.Cost.DEFAULT, 1_000, SECONDS.toNanos(5), 4 << 20, MINUTES.toNanos(5));
 
+    /// The defaults, with backup objects of which a few fit the heap's spare room.
+    public static Tuning forHeap(long bytes) {
+        return DEFAULT.withBackupObjectBytes((int) Math.min(DEFAULT.backupObjectBytes, bytes / 64));
+    }
+
     public Tuning withPasswordCost(Passwords.Cost cost) {
         return new Tuning(
                 cost, queuedLoginsMax, baseTimeoutNanos, backupObjectBytes, compactionPeriodNanos);

@@ -75,7 +75,7 @@ public final class NoChangeWithoutPermission implements Property {
                     Command.SetQuota _,
                     Command.ChangeMember _,
                     Command.BumpRevision _,
-                    Command.StartTimeline _,
+                    Command.RecordBackup _,
                     Command.MarkTime _,
                     Command.DeclareLost _,
                     Command.RaiseVersion _ ->

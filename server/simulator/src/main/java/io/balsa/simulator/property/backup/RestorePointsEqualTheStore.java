@@ -8,8 +8,10 @@ import io.balsa.kv.store.lease.Lease;
 import io.balsa.server.service.backup.BackupStatus;
 import io.balsa.server.service.backup.archive.BackupReader;
 import io.balsa.server.service.backup.archive.BackupReader.Span;
+import io.balsa.server.service.backup.archive.Branch;
 import io.balsa.server.service.backup.archive.RestorePoint;
 import io.balsa.server.service.backup.archive.RestoreTarget;
+import io.balsa.server.service.backup.archive.Timeline;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.property.Property;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.NavigableMap;
 import java.util.Set;
@@ -29,15 +32,19 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /// If all disks were lost now, the continuous backup would restore what the leader's status
-/// promises. Every revision in its spans equals the store at that revision, and a restore to a time
-/// has no later write.
+/// promises, unless it was damaged after its last check. Every restore that is not partial equals
+/// the store at that revision, and a restore to a time has no later write. Without damage, every
+/// revision in the spans can be restored. The objects of a clone stay, and stay apart.
 public final class RestorePointsEqualTheStore implements Property {
     /// Covers the drift of a monotonic clock.
     private static final double AGE_TOLERANCE = 1.01;
 
+    private static final long CLOCK_TOLERANCE_NANOS = MILLISECONDS.toNanos(2);
+
     private final SimulatedCluster cluster;
     private final World world;
     private final BackupsEqualTheStore contents;
+    private final BackupTampering tampering;
     private final RandomGenerator random;
 
     /// The revision that the first member had applied, by the world's time.
@@ -46,7 +53,9 @@ public final class RestorePointsEqualTheStore implements Property {
     /// Includes those of former members, whose times stay in the backup.
     private final Set<Host> hosts = new LinkedHashSet<>();
 
-    public RestorePointsEqualTheStore(SimulatedCluster cluster, RandomGenerator random) {
+    public RestorePointsEqualTheStore(
+            SimulatedCluster cluster, BackupTampering tampering, RandomGenerator random) {
+        this.tampering = tampering;
         this.cluster = cluster;
         this.world = cluster.world();
         this.contents = new BackupsEqualTheStore(cluster);
@@ -74,27 +83,93 @@ public final class RestorePointsEqualTheStore implements Property {
         var since =
                 world.now()
                         - (long) (AGE_TOLERANCE * status.age().toNanos())
-                        - MILLISECONDS.toNanos(2);
+                        - CLOCK_TOLERANCE_NANOS;
         if (hasAccurateClocks() && promised.revision() < revisionAt(since)) {
             fail(
                     "the status %s hides that revision %d is missing"
                             .formatted(status, revisionAt(since)));
         }
+        if (!cluster.objectStore().objects().keySet().containsAll(tampering.cloneObjects())) {
+            fail("an object of a clone is deleted");
+        }
+        var damaged = tampering.damagedNanos();
         try {
-            var reader = BackupReader.open(cluster.objectStore());
-            var spans = reader.spans();
-            if (spans.isEmpty() || spans.getLast().last().revision() < promised.revision()) {
-                fail("the status is %s, but the backup has %s".formatted(status, spans));
-                return;
+            var reader = new BackupReader(ownBranch(status.timeline()));
+            restore(reader, new RestoreTarget.Revision(promised.revision()));
+        } catch (IOException failure) {
+            if (damaged == null
+                    || (hasAccurateClocks()
+                            && damaged
+                                    < Host.worldTimeOf(promised.checked())
+                                            - CLOCK_TOLERANCE_NANOS)) {
+                fail(
+                        "the status is %s, but a restore fails: %s"
+                                .formatted(status, failure.getMessage()));
             }
-            restoreEnd(reader, spans.getLast(), promised.revision());
-            restoreWithin(reader, Choice.any(spans, random));
+        }
+        try {
+            var reader = new BackupReader(ownBranch(status.timeline()));
+            var spans = reader.spans();
+            if (!spans.isEmpty()) {
+                restoreWithin(reader, Choice.any(spans, random));
+                restoreEnd(reader, spans.getLast(), damaged == null ? promised.revision() : 0);
+                restorePartially(reader);
+            }
             if (spans.size() > 1) {
                 world.count("continuous backup: a gap");
             }
         } catch (IOException failure) {
-            fail("a restore fails: " + failure.getMessage());
+            if (damaged == null) {
+                fail("a restore fails: " + failure.getMessage());
+            }
         }
+    }
+
+    /// The one that an operator would choose; without a clone's objects if they end the only one.
+    private Branch ownBranch(String timeline) throws IOException {
+        var branches = cluster.objectStore().archive(timeline).branches();
+        var own =
+                branches.stream()
+                        .filter(each -> withoutClone(each).equals(each))
+                        .max(Comparator.comparingInt(each -> each.changes().size()));
+        var first = branches.getFirst();
+        if (own.isEmpty()
+                && !first.changes()
+                        .subList(0, first.changes().size() - 1)
+                        .equals(withoutClone(first).changes())) {
+            fail("one history has the objects of both the cluster and its clone: " + first);
+        }
+        return own.orElse(withoutClone(first));
+    }
+
+    private Branch withoutClone(Branch branch) {
+        var changes =
+                branch.changes().stream()
+                        .filter(name ->
+                                !tampering
+                                        .cloneObjects()
+                                        .contains(
+                                                branch.timeline()
+                                                        .path(Timeline.Kind.CHANGES, name)))
+                        .toList();
+        return new Branch(
+                branch.timeline(), branch.name(), branch.checkpoints(), changes, branch.notices());
+    }
+
+    private void restorePartially(BackupReader reader) throws IOException {
+        reader.read(
+                new RestoreTarget.Latest(),
+                true,
+                Progress.IGNORED,
+                point -> {
+                    new KvStore().restore(point);
+                    if (point.missing().isEmpty()) {
+                        contents.verifyKeys("a restore that lacks nothing", point);
+                    } else {
+                        world.count("continuous backup: restored partially");
+                    }
+                    return point;
+                });
     }
 
     private void restoreEnd(BackupReader reader, Span span, long promisedRevision)
@@ -118,11 +193,9 @@ public final class RestorePointsEqualTheStore implements Property {
         if (restore(reader, new RestoreTarget.Revision(revision)).revision() != revision) {
             fail("the restore of revision %d has another one".formatted(revision));
         }
-        if (hasAccurateClocks()) {
-            var millis =
-                    random.nextLong(
-                            span.first().time().toEpochMilli(),
-                            span.last().time().toEpochMilli() + 1);
+        // An object after a gap may have the time of the last one before it.
+        if (hasAccurateClocks() && span.first().millis() < span.last().millis()) {
+            var millis = random.nextLong(span.first().millis(), span.last().millis());
             var time = Instant.ofEpochMilli(millis);
             var found = restore(reader, new RestoreTarget.Time(time)).revision();
             if (found > revisionAt(Host.worldTimeOf(time))) {
@@ -138,7 +211,9 @@ public final class RestorePointsEqualTheStore implements Property {
                 Progress.IGNORED,
                 point -> {
                     contents.verifyKeys("the restore of " + target, point);
-                    contents.verifyLastingLeases("the restore of " + target, point);
+                    if (tampering.damagedNanos() == null) {
+                        contents.verifyLastingLeases("the restore of " + target, point);
+                    }
                     var leases = point.leases().stream().map(Lease::id).collect(Collectors.toSet());
                     point.keyValues(keyValue -> {
                         if (keyValue.lease() != 0 && !leases.contains(keyValue.lease())) {

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.simulator.cluster.SimulatedObjectStore.Conditions;
+import io.balsa.simulator.property.backup.BackupTampering;
 import io.balsa.simulator.property.backup.NoObjectIsOverwritten;
 import io.balsa.simulator.property.backup.RestorePointsEqualTheStore;
 import io.balsa.simulator.workload.Workload;
@@ -12,7 +13,8 @@ import io.balsa.simulator.workload.WorkloadContext;
 import java.util.List;
 
 /// A continuous backup of what the other workloads write, to an object store that is at times slow,
-/// unreliable or down, and an operator who keeps restoring it.
+/// unreliable or down, damages objects or is shared with a clone, and an operator who keeps
+/// restoring it.
 public final class ContinuousBackupWorkload implements Workload {
     private static final Delay SLOW = new Delay(0, MILLISECONDS.toNanos(150));
     private static final List<Conditions> CONDITIONS =
@@ -25,7 +27,10 @@ public final class ContinuousBackupWorkload implements Workload {
                     new Conditions(SLOW, 0.2));
 
     private final WorkloadContext context;
+    private final BackupTampering tampering;
     private final RestorePointsEqualTheStore restores;
+    private final boolean damages;
+    private final boolean hasClones;
 
     /// The revision that the backup must reach in the end; 0 while there are faults.
     private long finalRevision;
@@ -33,7 +38,12 @@ public final class ContinuousBackupWorkload implements Workload {
     public ContinuousBackupWorkload(WorkloadContext context) {
         var cluster = context.cluster();
         this.context = context;
-        this.restores = context.checking(new RestorePointsEqualTheStore(cluster, context.random()));
+        this.tampering = new BackupTampering(cluster, context.random());
+        this.restores =
+                context.checking(
+                        new RestorePointsEqualTheStore(cluster, tampering, context.random()));
+        this.damages = context.oneIn(3);
+        this.hasClones = context.oneIn(4);
         context.checking(new NoObjectIsOverwritten(cluster));
         var overrides = context.settings().overrides();
         overrides.put("backup.url", "backups");
@@ -48,6 +58,12 @@ public final class ContinuousBackupWorkload implements Workload {
         if (finalRevision == 0) {
             context.cluster().objectStore().setConditions(context.any(CONDITIONS));
             restores.check();
+            if (damages && context.oneIn(6)) {
+                tampering.damage();
+            }
+            if (hasClones && context.oneIn(10)) {
+                tampering.writeAsClone();
+            }
             context.world().time().after(context.drawNanos(1_000), this::start);
         }
     }
@@ -61,7 +77,7 @@ public final class ContinuousBackupWorkload implements Workload {
     @Override
     public List<String> pending() {
         var status = restores.status();
-        var span = status == null ? null : status.span();
+        var span = status == null || tampering.isForked(status.timeline()) ? null : status.span();
         return span != null && span.revision() >= finalRevision
                 ? List.of()
                 : List.of("the backup of revision " + finalRevision);

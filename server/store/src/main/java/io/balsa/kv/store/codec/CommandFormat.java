@@ -14,13 +14,13 @@ import io.balsa.kv.store.command.Command.GrantLease;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
 import io.balsa.kv.store.command.Command.PublishMember;
 import io.balsa.kv.store.command.Command.RaiseVersion;
+import io.balsa.kv.store.command.Command.RecordBackup;
 import io.balsa.kv.store.command.Command.RejectPuts;
 import io.balsa.kv.store.command.Command.RenewLeases;
 import io.balsa.kv.store.command.Command.Replay;
 import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.command.Command.SetPeerUrls;
 import io.balsa.kv.store.command.Command.SetQuota;
-import io.balsa.kv.store.command.Command.StartTimeline;
 import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.Compare.Attribute;
 import io.balsa.kv.store.model.Compare.OfNumber;
@@ -81,7 +81,7 @@ import java.util.stream.Stream;
 ///     rejectPuts = isRejecting:number                           1 or 0
 ///     raise      = version:number                               at least 1
 ///     time       = revision:number after:number until:number
-///     timeline   = id:number
+///     backup     = state:bytes
 ///     lost       = count:number (start end)…                    each revision:number sub:number
 ///     auth       = change:1 text… [key:bytes end:bytes]         see `AuthChangeFormat`
 ///     extend     = now:number count:number (token:number expiry:number)…
@@ -124,7 +124,7 @@ public final class CommandFormat {
     static final int FORGET_MEMBER = 18;
     static final int EXTEND_TOKENS = 19;
     static final int BUMP_REVISION = 20;
-    static final int START_TIMELINE = 21;
+    static final int RECORD_BACKUP = 21;
     static final int REPLAY = 22;
     static final int DECLARE_LOST = 23;
     static final int MARK_TIME = 24;
@@ -220,7 +220,10 @@ public final class CommandFormat {
                 writer.number(mark.afterMillis());
                 writer.number(mark.untilMillis());
             }
-            case StartTimeline(var id) -> writeNumber(writer, START_TIMELINE, id);
+            case RecordBackup(var state) -> {
+                writer.octet(RECORD_BACKUP);
+                writer.bytes(state);
+            }
             case Command.DeclareLost(var ranges) -> {
                 writeNumber(writer, DECLARE_LOST, ranges.size());
                 ranges.stream()

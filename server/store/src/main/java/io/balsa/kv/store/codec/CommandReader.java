@@ -15,6 +15,7 @@ import io.balsa.kv.store.command.Command.LeaseCopy;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
 import io.balsa.kv.store.command.Command.PublishMember;
 import io.balsa.kv.store.command.Command.RaiseVersion;
+import io.balsa.kv.store.command.Command.RecordBackup;
 import io.balsa.kv.store.command.Command.RejectPuts;
 import io.balsa.kv.store.command.Command.Remaining;
 import io.balsa.kv.store.command.Command.RenewLeases;
@@ -22,7 +23,6 @@ import io.balsa.kv.store.command.Command.Replay;
 import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.command.Command.SetPeerUrls;
 import io.balsa.kv.store.command.Command.SetQuota;
-import io.balsa.kv.store.command.Command.StartTimeline;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.Compare.OfNumber;
@@ -119,7 +119,7 @@ public final class CommandReader {
             case CommandFormat.RAISE_VERSION -> raiseVersion();
             case CommandFormat.MARK_TIME ->
                     new Command.MarkTime(new RevisionTimes.Mark(number(), number(), number()));
-            case CommandFormat.START_TIMELINE -> new StartTimeline(number());
+            case CommandFormat.RECORD_BACKUP -> new RecordBackup(bytes());
             case CommandFormat.DECLARE_LOST -> declareLost();
             case CommandFormat.PUBLISH_MEMBER -> new PublishMember(member(), text(), texts());
             case CommandFormat.SET_PEER_URLS -> new SetPeerUrls(member(), texts());

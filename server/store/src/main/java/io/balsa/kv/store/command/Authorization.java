@@ -12,12 +12,12 @@ import io.balsa.kv.store.command.Command.ExtendTokens;
 import io.balsa.kv.store.command.Command.GrantLease;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
 import io.balsa.kv.store.command.Command.RaiseVersion;
+import io.balsa.kv.store.command.Command.RecordBackup;
 import io.balsa.kv.store.command.Command.RejectPuts;
 import io.balsa.kv.store.command.Command.RenewLeases;
 import io.balsa.kv.store.command.Command.Replay;
 import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.command.Command.SetQuota;
-import io.balsa.kv.store.command.Command.StartTimeline;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Operation;
@@ -66,7 +66,7 @@ public record Authorization(AuthState state, LeaseKeys leases) {
                     SetQuota _,
                     ChangeMember _,
                     BumpRevision _,
-                    StartTimeline _,
+                    RecordBackup _,
                     Command.MarkTime _,
                     Command.DeclareLost _,
                     RaiseVersion _ ->

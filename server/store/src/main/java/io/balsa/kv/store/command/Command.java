@@ -3,6 +3,7 @@ package io.balsa.kv.store.command;
 import io.balsa.kv.store.auth.AuthChange;
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.auth.TokenExpiry;
+import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Quota;
@@ -110,8 +111,8 @@ public sealed interface Command {
     /// Adds a mark to `KvStore.times`, unless its revision is marked already or does not exist.
     record MarkTime(RevisionTimes.Mark mark) implements Command {}
 
-    /// Sets `KvStore.timeline`, unless it is set. The id 0 clears it.
-    record StartTimeline(long id) implements Command {}
+    /// Replaces `KvStore.backupState`.
+    record RecordBackup(Bytes state) implements Command {}
 
     /// Declares changes lost that no member can read; see [io.balsa.kv.store.model.LostChanges].
     record DeclareLost(List<ValueAddress.Range> ranges) implements Command {

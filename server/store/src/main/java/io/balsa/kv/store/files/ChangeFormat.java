@@ -13,7 +13,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/// The record of one change in a revision file; [ChangeReader] decodes it.
+/// The record of one change, in a revision file or a backup; [ChangeReader] decodes it.
 ///
 ///     record   = length of the metadata u32, its CRC-32C u32, metadata, value
 ///     metadata = flags u8, revision, subRevision, valueSize, CRC-32C of the value u32,
@@ -55,6 +55,21 @@ final class ChangeFormat {
             ByteBuffer target, long position, KeyChange change, int subRevision, boolean isLast) {
         var keyValue = change.keyValue();
         var previous = change.previous();
+        putMetadata(target, position, change, subRevision, isLast, keyValue.valueSize());
+        var keepsValue = previous != null && !keyValue.isLoaded();
+        (keepsValue ? requireNonNull(previous) : keyValue).writeValueTo(target);
+    }
+
+    /// @param valueSize of the value that follows
+    static void putMetadata(
+            ByteBuffer target,
+            long position,
+            KeyChange change,
+            int subRevision,
+            boolean isLast,
+            int valueSize) {
+        var keyValue = change.keyValue();
+        var previous = change.previous();
         var start = target.position();
         target.position(start + HEADER_BYTES);
         target.put(
@@ -64,7 +79,7 @@ final class ChangeFormat {
                                 | (isLast ? IS_LAST : 0)));
         putNumber(target, keyValue.modRevision());
         putNumber(target, subRevision);
-        putNumber(target, keyValue.valueSize());
+        putNumber(target, valueSize);
         target.putInt(keyValue.valueChecksum());
         putNumber(target, keyValue.key().size());
         keyValue.key().writeTo(target);
@@ -75,8 +90,6 @@ final class ChangeFormat {
             VersionFormat.put(target, previous, keyValue.modRevision());
         }
         seal(target, start, target.position() - start - HEADER_BYTES, position);
-        var keepsValue = previous != null && !keyValue.isLoaded();
-        (keepsValue ? requireNonNull(previous) : keyValue).writeValueTo(target);
     }
 
     static void putGap(ByteBuffer target, long position, ValueAddress.Range gap) {

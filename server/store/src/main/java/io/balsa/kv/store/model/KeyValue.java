@@ -28,7 +28,8 @@ public final class KeyValue {
 
     private static final VarHandle CACHE_POSITION = cachePositionHandle();
 
-    static final ValueSource LOST =
+    /// The source of values that are lost.
+    public static final ValueSource LOST =
             new ValueSource() {
                 @Override
                 public void read(KeyValue keyValue, ByteBuffer target) {

@@ -2,6 +2,7 @@ package io.balsa.kv.store.snapshot;
 
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.LostChanges;
 import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.kv.store.model.Quota;
@@ -17,13 +18,12 @@ import java.util.SortedMap;
 /// Everything in a snapshot except the index. Each delta repeats it in full.
 ///
 /// @param clusterVersion the version that all members support
-/// @param timeline 0 for none
 public record StateHeader(
         Revisions revisions,
         List<HistorySize.Bucket> historySizes,
         int clusterVersion,
         boolean rejectsPuts,
-        long timeline,
+        Bytes backupState,
         RevisionTimes times,
         SortedMap<MemberId, Quota> quotas,
         SortedMap<MemberId, MemberAttributes> members,

@@ -99,7 +99,7 @@ final class StateReader {
                 historySizes,
                 clusterVersion,
                 (flags & StateWriter.REJECTS_PUTS) != 0,
-                (flags & StateWriter.HAS_TIMELINE) != 0 ? in.readLong() : 0,
+                in.readBytes(),
                 times(),
                 quotas(),
                 members(),

@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 ///
 ///     header = version u32, revision u64, compactedRevision u64, changesFrom u64
 ///              history sizes u32, each: lastEnd u64, bytes u64, indexBytes u64
-///              clusterVersion u32, flags u8 (1: rejects puts, 2: has a timeline), [timeline u64]
+///              clusterVersion u32, flags u8 (1: rejects puts), the state of the backup
 ///              time marks u32, each: revision u64, afterMillis u64, untilMillis u64
 ///              quotas u32, each: member u64, bytes u64, indexBytes u64, isDiskFull u8
 ///              members u32, each: member u64, name, client URLs u32, each: URL
@@ -55,7 +55,6 @@ import java.util.function.Consumer;
 final class StateWriter {
     static final int VERSION = 12;
     static final int REJECTS_PUTS = 1;
-    static final int HAS_TIMELINE = 2;
 
     /// The first byte of a delta.
     static final int DELTA = 'D';
@@ -100,12 +99,8 @@ final class StateWriter {
             data.writeLong(bucket.indexBytes());
         }
         data.writeInt(header.clusterVersion());
-        var hasTimeline = header.timeline() != 0;
-        data.writeByte(
-                (header.rejectsPuts() ? REJECTS_PUTS : 0) | (hasTimeline ? HAS_TIMELINE : 0));
-        if (hasTimeline) {
-            data.writeLong(header.timeline());
-        }
+        data.writeByte(header.rejectsPuts() ? REJECTS_PUTS : 0);
+        write(data, header.backupState());
         data.writeInt(header.times().marks().size());
         for (var mark : header.times().marks()) {
             data.writeLong(mark.revision());

@@ -180,7 +180,7 @@ class ReplayUnderFaultsTest {
 
     /// Every revision that the backup offers can be restored. The last one is the source's.
     private void assertBackupEqualsSource() throws IOException {
-        var reader = BackupReader.open(members.cluster().objectStore());
+        var reader = members.cluster().objectStore().archive("").reader();
         assertThat(reader.spans().getLast().last().revision()).isEqualTo(source.revision());
         for (var span : reader.spans()) {
             for (var revision = span.first().revision();

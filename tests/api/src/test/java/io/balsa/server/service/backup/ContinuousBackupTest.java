@@ -10,9 +10,12 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.model.Bytes;
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.server.VirtualMembers;
-import io.balsa.server.service.backup.archive.BackupReader;
+import io.balsa.server.service.backup.archive.Archive;
+import io.balsa.server.service.backup.archive.Keyring;
+import io.balsa.server.service.backup.archive.Notice;
 import io.balsa.server.service.backup.archive.RestorePoint;
 import io.balsa.server.service.backup.archive.RestoreTarget;
 import io.balsa.server.service.backup.archive.RestoreTarget.Latest;
@@ -27,6 +30,7 @@ import io.balsa.wire.etcd.AuthGrpc;
 import io.balsa.wire.etcd.AuthUserAddRequest;
 import io.balsa.wire.etcd.AuthUserGrantRoleRequest;
 import io.balsa.wire.etcd.CompactionRequest;
+import io.balsa.wire.etcd.DeleteRangeRequest;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.LeaseGrantRequest;
 import io.balsa.wire.etcd.LeaseGrpc;
@@ -39,6 +43,7 @@ import io.grpc.ManagedChannel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -57,6 +62,9 @@ class ContinuousBackupTest {
 
     private final SimulatedObjectStore objects = members.cluster().objectStore();
     private final Map<SimulatedServer, ManagedChannel> channels = new HashMap<>();
+
+    /// The one to restore; empty for the only one.
+    private String timeline = "";
 
     @Test
     void survivesFailoversAnOutageAndTheLossOfAllDisks() throws IOException {
@@ -164,11 +172,11 @@ class ContinuousBackupTest {
             put(server, "k", "v" + i);
             advanceSeconds(1);
         }
-        var spans = BackupReader.open(objects).spans();
+        var spans = objects.archive("").reader().spans();
 
         objects.objects().put(late, content);
 
-        assertThat(BackupReader.open(objects).spans()).isEqualTo(spans);
+        assertThat(objects.archive("").reader().spans()).isEqualTo(spans);
         assertThatThrownBy(() -> restore(new Revision(1)))
                 .hasMessageContaining("begins at revision " + spans.getFirst().first().revision());
     }
@@ -195,7 +203,7 @@ class ContinuousBackupTest {
         members.separate(former);
         advanceSeconds(60);
 
-        var first = BackupReader.open(objects).spans().getFirst().first().revision();
+        var first = objects.archive("").reader().spans().getFirst().first().revision();
         assertRestores(new Revision(first), first);
         assertRestores(new Latest(), last);
     }
@@ -255,19 +263,26 @@ class ContinuousBackupTest {
     }
 
     @Test
-    void aCheckpointBridgesARevisionThatIsTooLarge() throws IOException {
+    void aLargeRevisionTakesSeveralObjects() throws IOException {
         members.cluster().tune(tuning -> tuning.withBackupObjectBytes(100));
         var server = members.alone(BACKUP);
-        advanceSeconds(1);
-        var before = put(server, "k", "1");
-        var large = put(server, "k", "x".repeat(1_000));
-        var after = put(server, "k", "2");
+        var before = 0L;
+        for (var i = 0; i < 30; i++) {
+            before = put(server, "k" + i, "v");
+        }
+        advanceSeconds(6);
+        var count = namesIn("changes").size();
+
+        var all =
+                DeleteRangeRequest.newBuilder()
+                        .setKey(copyFromUtf8("k"))
+                        .setRangeEnd(copyFromUtf8("k3"));
+        var _ = KVGrpc.newBlockingStub(channel(server)).deleteRange(all.build());
         advanceSeconds(6);
 
+        assertThat(namesIn("changes")).hasSizeGreaterThan(count + 3);
         assertRestores(new Revision(before), before);
-        assertRestores(new Latest(), after);
-        assertThatThrownBy(() -> restore(new Revision(large)))
-                .hasMessageContainingAll("were never uploaded", "before it is revision " + before);
+        assertRestores(new Latest(), before + 1);
     }
 
     @Test
@@ -334,7 +349,7 @@ class ContinuousBackupTest {
         objects.objects().remove(missing);
         assertThatThrownBy(() -> restore(new Latest()))
                 .hasMessageContainingAll(
-                        missing.substring(0, missing.lastIndexOf('/') + 27) + "* is missing",
+                        missing.substring(0, missing.lastIndexOf('/') + 14) + "* is missing",
                         "before it is revision 3,");
 
         objects.objects().put(changes.get(2), objects.objects().get(changes.get(1)));
@@ -352,7 +367,7 @@ class ContinuousBackupTest {
         var values = namesIn("values").getLast();
         objects.objects().remove(values);
 
-        var reader = BackupReader.open(objects);
+        var reader = objects.archive("").reader();
         assertThat(
                         reader.read(new Latest(), Progress.IGNORED, ContinuousBackupTest::load)
                                 .revision())
@@ -386,8 +401,9 @@ class ContinuousBackupTest {
         advanceSeconds(10);
 
         assertThat(objects.objects()).containsAllEntriesOf(original);
-        assertThatThrownBy(() -> BackupReader.open(objects))
-                .hasMessageContaining("several clusters");
+        assertThatThrownBy(() -> objects.archive("").reader())
+                .hasMessageContainingAll(
+                        "several clusters", "up to revision 2", "up to revision 1");
     }
 
     /// The copy repeats revisions, and after restarts also terms.
@@ -413,8 +429,206 @@ class ContinuousBackupTest {
         advanceSeconds(10);
 
         assertThat(objects.objects()).containsAllEntriesOf(original);
-        original.keySet().forEach(objects.objects()::remove);
+        timeline = status(server).timeline();
         assertThat(restore(new Latest()).revision()).isEqualTo(kept);
+    }
+
+    /// The copy starts from the very state of the original, so it cannot know that it is one.
+    @Test
+    void aRecoveryDrillDoesNotTakeOverTheBackup() throws IOException {
+        var server = members.alone(Map.of("backup.url", "backups", "backup.retention_secs", "60"));
+        put(server, "both", "v");
+        advanceSeconds(6);
+        var drill = status(server).timeline();
+        var original = server.copyData();
+        members.restart(server);
+        put(server, "drill", "v");
+        advanceSeconds(6);
+        server.crash();
+        var before = new TreeMap<>(objects.objects());
+
+        original.run();
+        server.start();
+        put(members.leader(List.of(server)), "production", "v");
+        advanceSeconds(100);
+
+        assertThat(objects.objects()).containsAllEntriesOf(before);
+        assertThatThrownBy(() -> restore(new Latest()))
+                .hasMessageContainingAll(drill, status(server).timeline());
+        assertThat(status(server).alarms()).extracting(Notice::subject).containsExactly(drill);
+        timeline = drill;
+        assertThat(keysOf(restore(new Latest()))).containsExactly("both", "drill");
+        timeline = status(server).timeline();
+        assertThat(keysOf(restore(new Latest()))).containsExactly("both", "production");
+    }
+
+    /// Each object in turn, whether a bit is flipped or it is deleted, and whether the leader has
+    /// restarted since or not.
+    @ParameterizedTest
+    @CsvSource({"changes, false", "changes, true", "values, false", "values, true"})
+    void uploadsAnyDamagedObjectAgain(String kind, boolean isDeleted) throws IOException {
+        var server = withThreeCheckpoints();
+        var last = members.cluster().ledger().revision();
+        var first = objects.archive("").reader().spans().getFirst().first().revision();
+
+        for (var name :
+                namesIn(kind).subList(kind.equals("changes") ? 1 : 0, namesIn(kind).size())) {
+            damage(name, isDeleted);
+            if (name.hashCode() % 3 == 0) {
+                members.restart(server);
+            }
+            advanceSeconds(400);
+
+            assertThat(status(server).alarms()).as(name).isEmpty();
+            for (var revision = first; revision <= last; revision++) {
+                var reader = objects.archive("").reader();
+                assertThat(
+                                reader.read(
+                                                new Revision(revision),
+                                                Progress.IGNORED,
+                                                ContinuousBackupTest::load)
+                                        .revision())
+                        .isEqualTo(revision);
+                assertThat(reader.problems()).as(name).isEmpty();
+            }
+            assertRestores(new Latest(), last);
+        }
+    }
+
+    @Test
+    void noticesAMissingTailAtOnce() throws IOException {
+        var server = withThreeCheckpoints();
+        var last = put(server, "last", "v");
+        advanceSeconds(2);
+
+        namesIn("changes").reversed().stream().limit(2).forEach(objects.objects()::remove);
+        advanceSeconds(3);
+
+        assertRestores(new Latest(), last);
+    }
+
+    @Test
+    void whatIsDamagedAndCompactedIsReportedAsAGap() throws IOException {
+        var server = withThreeCheckpoints();
+        var last = put(server, "cold0", "changed");
+        compact(server, last);
+
+        damage(namesIn("values").getFirst(), false);
+        advanceSeconds(130);
+
+        assertThat(status(server).alarms())
+                .extracting(Notice::kind)
+                .containsExactly(Notice.Kind.GAP);
+        assertThat(requireNonNull(status(server).span()).oldest()).isAfter(now().minusSeconds(130));
+        assertRestores(new Latest(), last);
+    }
+
+    @Test
+    void restoresWhatIsIntactOnRequest() throws IOException {
+        var server = withThreeCheckpoints();
+        put(server, "lost", "v");
+        advanceSeconds(2);
+        var lost = namesIn("changes").getLast();
+        put(server, "last", "v");
+        advanceSeconds(2);
+        server.crash();
+        damage(lost, true);
+        damage(namesIn("values").getFirst(), false);
+
+        assertThatThrownBy(() -> restore(new Latest())).hasMessageContaining("--partial");
+        var missing = new ArrayList<String>();
+        var partial =
+                objects.archive("")
+                        .reader()
+                        .read(
+                                new Latest(),
+                                true,
+                                Progress.IGNORED,
+                                point -> {
+                                    var content = load(point);
+                                    missing.addAll(point.missing());
+                                    return content;
+                                });
+
+        assertThat(keysOf(partial))
+                .contains("last", "hot", "cold9")
+                .doesNotContain("lost", "cold0");
+        assertThat(missing)
+                .satisfiesExactly(
+                        changes -> assertThat(changes).startsWith("the changes after revision"),
+                        keys ->
+                                assertThat(keys)
+                                        .startsWith(
+                                                "up to 5 keys that were last written from revision 2 to 6"));
+    }
+
+    @Test
+    void acceptsNothingThatAnotherKeyHasWritten() {
+        put(members.alone(BACKUP), "k", "v");
+        advanceSeconds(6);
+        var other = new Keyring(List.of(Bytes.of("other")), Keyring.Cipher.NONE);
+
+        assertThatThrownBy(() ->
+                        new Archive(objects, other, "")
+                                .reader()
+                                .read(new Latest(), Progress.IGNORED, point -> point))
+                .hasMessageContaining("is forged");
+    }
+
+    @Test
+    void aLeaderWhoseClockJumpsAheadLeavesTheTimesRight() throws IOException {
+        var leader = members.leader(members.three(BACKUP));
+        var witness =
+                members.cluster().members().stream()
+                        .filter(each -> !each.equals(leader))
+                        .findFirst()
+                        .orElseThrow();
+        advanceSeconds(4);
+        var acknowledged = new TreeMap<Instant, Long>();
+        for (var second = 0; second < 30; second++) {
+            if (second == 0 || second == 3) {
+                leader.host().offsetWallClock(Duration.ofMinutes(second == 0 ? 30 : 0).toNanos());
+            }
+            var revision = put(leader, "k", "v" + second);
+            acknowledged.put(witness.host().timeOfDay().plusMillis(500), revision);
+            advanceSeconds(1);
+        }
+        advanceSeconds(6);
+
+        for (var write : acknowledged.entrySet()) {
+            assertRestores(new Time(write.getKey()), write.getValue());
+        }
+    }
+
+    /// They share the values of ten keys, in two objects.
+    private SimulatedServer withThreeCheckpoints() {
+        members.cluster().tune(tuning -> tuning.withBackupObjectBytes(1_000));
+        objects.setConditions(Conditions.DOWN);
+        var server = members.alone(Map.of("backup.url", "backups", "backup.interval_secs", "1"));
+        for (var i = 0; i < 10; i++) {
+            put(server, "cold" + i, "x".repeat(150));
+        }
+        objects.setConditions(Conditions.GOOD);
+        advanceSeconds(3);
+        while (namesIn("checkpoints").size() < 3) {
+            put(server, "hot", "x".repeat(6_000));
+            advanceSeconds(2);
+        }
+        return server;
+    }
+
+    private void damage(String name, boolean isDeleted) {
+        var bytes = objects.objects().remove(name).toArray();
+        bytes[bytes.length / 2] ^= 1;
+        if (!isDeleted) {
+            objects.objects().put(name, Bytes.owning(bytes));
+        }
+    }
+
+    private static List<String> keysOf(StoreContent content) throws IOException {
+        var keys = new ArrayList<String>();
+        content.keyValues(keyValue -> keys.add(keyValue.key().text()));
+        return keys;
     }
 
     private void assertRestores(RestoreTarget target, long revision) throws IOException {
@@ -429,7 +643,8 @@ class ContinuousBackupTest {
     }
 
     private StoreContent restore(RestoreTarget target) throws IOException {
-        return BackupReader.open(objects)
+        return objects.archive(timeline)
+                .reader()
                 .read(target, Progress.IGNORED, ContinuousBackupTest::load);
     }
 

@@ -92,7 +92,7 @@ final class ApplyMetrics implements CommandListener {
             case Command.RejectPuts _ -> "Alarm";
             case Command.RaiseVersion _ -> "ClusterVersionSet";
             case Command.ChangeMember _ -> "ClusterMemberAttrSet";
-            case Command.StartTimeline _ -> "TimelineStart";
+            case Command.RecordBackup _ -> "BackupRecord";
             case Command.MarkTime _ -> "TimeMark";
             case Command.DeclareLost _ -> "LossDeclare";
             case Command.SetQuota _ -> "QuotaSet";

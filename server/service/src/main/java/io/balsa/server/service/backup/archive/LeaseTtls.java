@@ -1,24 +1,19 @@
 package io.balsa.server.service.backup.archive;
 
 import io.balsa.kv.store.lease.Lease;
+import io.balsa.server.service.backup.format.Contents;
 
-import org.jspecify.annotations.Nullable;
-
-import java.util.AbstractMap;
-import java.util.AbstractSet;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.LongPredicate;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /// The TTLs of leases in milliseconds, ordered by id. A lease that is revoked, but has keys left,
-/// has 0. Immutable. It takes 16 bytes per lease, because a backup holds several at a time.
-public final class LeaseTtls extends AbstractMap<Long, Long> {
+/// has 0. Renewals are left out, because a restored lease starts with its full TTL. Immutable. It
+/// takes 16 bytes per lease, because a backup holds several at a time.
+public final class LeaseTtls {
     public static final LeaseTtls NONE = new LeaseTtls(new long[0], new long[0]);
+
+    private static final long ABSENT = -1;
 
     private final long[] ids;
     private final long[] ttlMillis;
@@ -37,50 +32,33 @@ public final class LeaseTtls extends AbstractMap<Long, Long> {
                         .toArray());
     }
 
-    /// The leases whose ids match.
-    LeaseTtls only(LongPredicate isWanted) {
-        var wanted = LongStream.of(ids).filter(isWanted).toArray();
-        return new LeaseTtls(
-                wanted, LongStream.of(wanted).map(id -> getOrDefault(id, 0L)).toArray());
-    }
-
     /// With the leases of `other` that are not revoked, each with the longer TTL.
     public LeaseTtls max(LeaseTtls other) {
-        var added =
-                LongStream.of(other.ids)
-                        .filter(id -> !containsKey(id) && other.getOrDefault(id, 0L) > 0);
+        var added = LongStream.of(other.ids).filter(id -> get(id) == ABSENT && other.get(id) > 0);
         var all = LongStream.concat(LongStream.of(ids), added).sorted().toArray();
-        var longer =
-                LongStream.of(all)
-                        .map(id -> Math.max(getOrDefault(id, 0L), other.getOrDefault(id, 0L)));
-        return new LeaseTtls(all, longer.toArray());
+        return new LeaseTtls(
+                all, LongStream.of(all).map(id -> Math.max(get(id), other.get(id))).toArray());
     }
 
-    @Override
-    public @Nullable Long get(Object key) {
-        var index = key instanceof Long id ? Arrays.binarySearch(ids, id) : -1;
-        return index < 0 ? null : ttlMillis[index];
+    public boolean isSameAs(LeaseTtls other) {
+        return Arrays.equals(ids, other.ids) && Arrays.equals(ttlMillis, other.ttlMillis);
     }
 
-    @Override
-    public boolean containsKey(Object key) {
-        return get(key) != null;
-    }
-
-    @Override
-    public Set<Map.Entry<Long, Long>> entrySet() {
-        return new AbstractSet<>() {
-            @Override
-            public Iterator<Map.Entry<Long, Long>> iterator() {
-                return IntStream.range(0, size())
-                        .mapToObj(i -> Map.entry(ids[i], ttlMillis[i]))
-                        .iterator();
+    /// Adds how they differ from `before`.
+    public Contents.Builder addChanges(LeaseTtls before, Contents.Builder contents) {
+        for (var i = 0; i < ids.length; i++) {
+            if (before.get(ids[i]) != ttlMillis[i]) {
+                contents.addLeaseIds(ids[i]).addLeaseTtlsMs(ttlMillis[i]);
             }
+        }
+        LongStream.of(before.ids)
+                .filter(id -> get(id) == ABSENT)
+                .forEach(contents::addEndedLeaseIds);
+        return contents;
+    }
 
-            @Override
-            public int size() {
-                return ids.length;
-            }
-        };
+    private long get(long id) {
+        var index = Arrays.binarySearch(ids, id);
+        return index < 0 ? ABSENT : ttlMillis[index];
     }
 }

@@ -2,6 +2,7 @@ package io.balsa.server.service.backup.archive;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.AccessDeniedException;
 import java.util.List;
 
 /// Where a backup is kept: a bucket or a directory. Names are paths with `/`. Thread-safe; all
@@ -15,7 +16,7 @@ public interface ObjectStore extends AutoCloseable {
 
     /// The content of an object.
     ///
-    /// @throws DamagedObjectException if it does not exist, or cannot be decrypted
+    /// @throws DamagedObjectException if it does not exist
     byte[] get(String name) throws IOException;
 
     /// Announces that [#get] will soon be called, so that the store can hide its latency.
@@ -32,7 +33,9 @@ public interface ObjectStore extends AutoCloseable {
         return list(directory, "", Integer.MAX_VALUE);
     }
 
-    /// Deletes the objects that exist.
+    /// Deletes the objects that exist, in order.
+    ///
+    /// @throws AccessDeniedException if one is locked, or the credentials do not allow it
     void delete(List<String> names) throws IOException;
 
     @Override

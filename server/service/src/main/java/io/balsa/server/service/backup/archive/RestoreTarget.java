@@ -12,7 +12,7 @@ public sealed interface RestoreTarget {
         }
     }
 
-    /// The last state that a leader saw at or before this time.
+    /// The last state that is known to have existed at this time.
     record Time(Instant time) implements RestoreTarget {
         @Override
         public String toString() {
@@ -26,14 +26,5 @@ public sealed interface RestoreTarget {
         public String toString() {
             return "revision " + revision;
         }
-    }
-
-    /// Whether a state is later than the target.
-    default boolean precedes(long revision, Instant time) {
-        return switch (this) {
-            case Latest _ -> false;
-            case Time(var wanted) -> time.isAfter(wanted);
-            case Revision(var wanted) -> revision > wanted;
-        };
     }
 }

@@ -1,26 +1,42 @@
 package io.balsa.server.service.backup.archive;
 
-import static java.util.stream.Collectors.joining;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnsafeByteOperations;
 
 import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KeyValue;
-import io.balsa.server.service.backup.archive.ValueObject.Address;
-
-import org.jspecify.annotations.Nullable;
+import io.balsa.server.service.backup.format.Contents;
+import io.balsa.server.service.backup.format.Envelope;
 
 import java.io.IOException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The objects of one history of one cluster, which have a directory to themselves. Thread-safe.
+/// The objects that one cluster writes, which have a directory to themselves. Thread-safe.
 ///
-/// @param directory ends with `/`; empty if the store's URL leads into it
-public record Timeline(ObjectStore store, String directory) {
-    private static final Pattern NAME = Pattern.compile("[0-9a-f]{16}-[0-9a-f]{16}");
+///     object = "balsa" version:1 envelope tag:32
+///
+/// The checksum in the name detects damage without any key. The tag authenticates the name and all
+/// before it; see [Keyring].
+///
+/// @param name of the directory; empty if the store is that directory
+public record Timeline(ObjectStore store, Keyring keys, String name) {
+    private static final Bytes MAGIC = Bytes.of("balsa");
+    private static final int VERSION = 1;
+    private static final int PAGE_NAMES = 10_000;
+    private static final int REPLACEMENTS_MAX = 100;
 
     /// The subdirectories of a timeline.
     public enum Kind {
@@ -28,142 +44,217 @@ public record Timeline(ObjectStore store, String directory) {
         CHECKPOINTS,
         VALUES;
 
-        private String directory() {
+        String directory() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    public static Timeline of(ObjectStore store, long cluster, long id) {
-        return new Timeline(store, "%016x-%016x/".formatted(cluster, id));
-    }
-
-    /// The id of its cluster; 0 if the URL of the store leads into it.
-    long cluster() {
-        return directory.isEmpty()
-                ? 0
-                : HexFormat.fromHexDigitsToLong(directory, 0, 2 * Long.BYTES);
-    }
-
-    /// The timelines in a store, or the one that its URL leads into.
+    /// What a subdirectory holds.
     ///
-    /// @throws IOException if there is none
-    public static List<Timeline> findAll(ObjectStore store) throws IOException {
-        var names = store.list("");
-        if (names.contains(Kind.CHANGES.directory())
-                || names.contains(Kind.CHECKPOINTS.directory())) {
-            return List.of(new Timeline(store, ""));
-        }
-        var timelines =
-                names.stream()
-                        .filter(NAME.asMatchPredicate())
-                        .map(name -> new Timeline(store, name + "/"))
-                        .toList();
-        if (timelines.isEmpty()) {
-            throw new IOException("it contains no backup");
-        }
-        return timelines;
-    }
+    /// @param names in order, without the replacements of listed objects
+    public record Listing(List<ObjectName> names, List<Notice> notices) {}
 
-    /// Those of [#findAll] that a cluster has written, or the one that the URL leads into.
-    ///
-    /// @throws IOException if there is none
-    public static List<Timeline> findOwn(ObjectStore store, long cluster) throws IOException {
-        var all = findAll(store);
-        var id = "%016x".formatted(cluster);
-        var own =
-                all.stream()
-                        .filter(each -> each.directory.isEmpty() || each.directory.startsWith(id))
-                        .toList();
-        if (own.isEmpty()) {
-            throw new IOException(
-                    ("it contains no backup of this cluster, %s. To use that of another one,"
-                                    + " append its timeline to the path of the URL: %s")
-                            .formatted(
-                                    id, all.stream().map(Timeline::name).collect(joining(", "))));
-        }
-        return own;
-    }
+    /// An object that is ready for its upload.
+    public record Sealed(Kind kind, ObjectName name, Bytes content) {}
 
-    /// The name of its directory.
-    public String name() {
-        return directory.replace("/", "");
+    /// An object that has been verified.
+    public record Opened(String path, Envelope envelope, boolean isEncrypted) {
+        /// What a checkpoint names.
+        public List<ValueObject> values() throws DamagedObjectException {
+            var values = new ArrayList<ValueObject>();
+            for (var reference : envelope.getValuesList()) {
+                values.add(ValueObject.of(reference, path));
+            }
+            return values;
+        }
     }
 
     /// An object's name in the store.
     public String path(Kind kind, Object fileName) {
-        return directory + kind.directory() + "/" + fileName;
+        return (name.isEmpty() ? "" : name + "/") + kind.directory() + "/" + fileName;
     }
 
-    /// The file names of a kind, in order.
-    public List<String> list(Kind kind, int namesMax) throws IOException {
-        return store.list(path(kind, ""), "", namesMax);
+    /// Lists the objects with these numbers. Only an open end includes the notices.
+    public Listing list(Kind kind, long first, long last) throws IOException {
+        var listing = new Listing(new ArrayList<>(), new ArrayList<>());
+        var page = List.of(ObjectName.prefix(first));
+        do {
+            page = store.list(path(kind, ""), page.getLast(), PAGE_NAMES);
+            for (var fileName : page) {
+                var found = ObjectName.parse(fileName);
+                if (found == null) {
+                    Optional.ofNullable(Notice.parse(fileName)).ifPresent(listing.notices::add);
+                } else if (found.number() > last) {
+                    return listing;
+                } else if (listing.names.isEmpty()
+                        || !listing.names.getLast().key().equals(found.key())) {
+                    listing.names.add(found);
+                }
+            }
+        } while (page.size() == PAGE_NAMES);
+        return listing;
     }
 
-    public List<ObjectName> checkpoints() throws IOException {
-        return parse(list(Kind.CHECKPOINTS, Integer.MAX_VALUE));
+    /// Encrypts and authenticates an object.
+    ///
+    /// @param names gives its name, from a hash of its content
+    public Sealed seal(
+            Kind kind, Envelope.Builder envelope, Contents contents, LongFunction<ObjectName> names)
+            throws IOException {
+        var message =
+                envelope.setTimeline(name)
+                        .setBody(keys.cipher().encrypt(contents.toByteString()))
+                        .build();
+        var start = MAGIC.size() + 1;
+        var end = start + message.getSerializedSize();
+        var bytes =
+                ByteBuffer.allocate(end + Keyring.TAG_BYTES)
+                        .put(MAGIC.buffer())
+                        .put((byte) VERSION);
+        message.writeTo(CodedOutputStream.newInstance(bytes.array(), start, end - start));
+        var named = names.apply(hash(bytes.slice(0, end)));
+        bytes.put(end, keys.tag(kind + named.stem(), bytes.slice(0, end)));
+        return new Sealed(
+                kind, named.withChecksum(hash(bytes.clear())), Bytes.owning(bytes.array()));
     }
 
-    /// The change objects that follow a checkpoint, or all.
-    public List<ObjectName> changesAfter(@Nullable ObjectName checkpoint) throws IOException {
-        var after = checkpoint == null ? "" : checkpoint.toString();
-        return parse(store.list(path(Kind.CHANGES, ""), after, Integer.MAX_VALUE));
+    private static long hash(ByteBuffer bytes) {
+        return sha256(bytes).getLong();
     }
 
-    private static List<ObjectName> parse(List<String> fileNames) {
-        return fileNames.stream()
+    static ByteBuffer sha256(ByteBuffer bytes) {
+        try {
+            var digest = MessageDigest.getInstance("SHA-256");
+            digest.update(bytes.duplicate());
+            return ByteBuffer.wrap(digest.digest());
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    /// The id of a change object.
+    public static long chain(long parent, long content) {
+        return hash(ByteBuffer.allocate(2 * Long.BYTES).putLong(parent).putLong(content).flip());
+    }
+
+    /// Uploads an object, and reads it back.
+    public void put(Sealed object) throws IOException {
+        var path = path(object.kind, object.name);
+        store.put(path, object.content.array());
+        try {
+            if (!Arrays.equals(store.get(path), object.content.array())) {
+                throw new IOException(path + " differs from what was just uploaded");
+            }
+        } catch (DamagedObjectException missing) {
+            throw new IOException(path + " is missing just after its upload", missing);
+        }
+    }
+
+    public void put(Notice notice) throws IOException {
+        store.put(path(Kind.CHANGES, notice.name()), new byte[0]);
+    }
+
+    /// Downloads and verifies an object or, failing that, a replacement. Decrypts nothing.
+    ///
+    /// @throws DamagedObjectException if none is intact
+    public Opened open(Kind kind, ObjectName wanted) throws IOException {
+        try {
+            return openExactly(kind, wanted);
+        } catch (DamagedObjectException damage) {
+            for (var other : versionsOf(kind, wanted)) {
+                try {
+                    if (!other.equals(wanted) && other.end().equals(wanted.end())) {
+                        return openExactly(kind, other);
+                    }
+                } catch (DamagedObjectException also) {
+                    damage.addSuppressed(also);
+                }
+            }
+            throw damage;
+        }
+    }
+
+    private List<ObjectName> versionsOf(Kind kind, ObjectName object) throws IOException {
+        return store.list(path(kind, ""), object.key(), REPLACEMENTS_MAX).stream()
+                .filter(each -> each.startsWith(object.key()))
                 .flatMap(each -> Stream.ofNullable(ObjectName.parse(each)))
                 .toList();
     }
 
-    /// Those of the later `changes` that can be replayed after `start`. An object that does not
-    /// continue is skipped, because the next term may continue from before it.
-    public static List<ObjectName> chain(ObjectName start, List<ObjectName> changes) {
-        var chain = new ArrayList<ObjectName>();
-        for (var next : changes) {
-            if (next.continues(chain.isEmpty() ? start : chain.getLast())) {
-                chain.add(next);
+    private Opened openExactly(Kind kind, ObjectName object) throws IOException {
+        var path = path(kind, object);
+        var bytes = ByteBuffer.wrap(store.get(path));
+        var start = MAGIC.size() + 1;
+        var end = bytes.limit() - Keyring.TAG_BYTES;
+        if (end < start || hash(bytes) != object.checksum()) {
+            throw new DamagedObjectException(path, "is damaged: checksum mismatch", null);
+        }
+        var tag = Arrays.copyOfRange(bytes.array(), end, bytes.limit());
+        if (!keys.accepts(kind + object.stem(), bytes.slice(0, end), tag)) {
+            throw new DamagedObjectException(
+                    path, "is forged, or was not written with this key", null);
+        }
+        if (!bytes.slice(0, start - 1).equals(MAGIC.buffer()) || bytes.get(start - 1) != VERSION) {
+            throw new DamagedObjectException(path, "needs a newer version of Balsa", null);
+        }
+        try {
+            var envelope = Envelope.parseFrom(aliasing(bytes.slice(start, end - start)));
+            if (!name.isEmpty() && !envelope.getTimeline().equals(name)) {
+                throw new DamagedObjectException(path, "belongs to another timeline", null);
             }
+            return new Opened(path, envelope, !Arrays.equals(tag, new byte[tag.length]));
+        } catch (InvalidProtocolBufferException malformed) {
+            throw new DamagedObjectException(path, "is malformed", malformed);
         }
-        return chain;
     }
 
-    public CheckpointObject readCheckpoint(ObjectName name) throws IOException {
-        return read(path(Kind.CHECKPOINTS, name), CheckpointObject::read);
+    private static CodedInputStream aliasing(ByteBuffer bytes) {
+        var in = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
+        in.enableAliasing(true);
+        return in;
     }
 
-    public ChangeObject readChanges(ObjectName name) throws IOException {
-        return read(path(Kind.CHANGES, name), ChangeObject::read);
-    }
-
-    List<KeyValue> readValues(ValueObject values) throws IOException {
-        return read(path(Kind.VALUES, values.fileName()), values::readLive);
-    }
-
-    private <T> T read(String path, ObjectReader.Decoder<T> decoder) throws IOException {
-        return ObjectReader.decode(path, store.get(path), decoder);
-    }
-
-    public void putCheckpoint(ObjectName name, CheckpointObject checkpoint) throws IOException {
-        store.put(path(Kind.CHECKPOINTS, name), checkpoint.encode(name));
-    }
-
-    /// Reads the values of key-values that are in revision order, and uploads them.
-    public ValueObject putValues(String fileName, List<KeyValue> keyValues) throws IOException {
-        var out = new ObjectWriter();
-        keyValues.forEach(out::keyValue);
-        out.endKeyValues();
-        store.put(path(Kind.VALUES, fileName), out.finish(fileName));
-        return new ValueObject(
-                fileName,
-                Address.of(keyValues.getFirst()),
-                Address.of(keyValues.getLast()),
-                keyValues.stream().mapToLong(KeyValue::bytes).sum(),
-                Bytes.EMPTY);
-    }
-
-    public void delete(Kind kind, List<?> fileNames) throws IOException {
-        if (!fileNames.isEmpty()) {
-            store.delete(fileNames.stream().map(each -> path(kind, each)).toList());
+    /// Decrypts an object.
+    Decoded decode(Opened object) throws DamagedObjectException {
+        if (object.isEncrypted && keys.isEmpty()) {
+            throw new DamagedObjectException(
+                    object.path, "is encrypted, and needs a key file", null);
         }
+        try {
+            var in = keys.cipher().decrypt(object.envelope.getBody()).newCodedInput();
+            in.enableAliasing(true);
+            return Decoded.of(Contents.parseFrom(in));
+        } catch (IOException | BufferUnderflowException | IllegalArgumentException unreadable) {
+            throw new DamagedObjectException(
+                    object.path, "cannot be read: " + unreadable.getMessage(), unreadable);
+        }
+    }
+
+    Decoded read(Kind kind, ObjectName object) throws IOException {
+        return decode(open(kind, object));
+    }
+
+    /// Deletes objects with their replacements.
+    ///
+    /// @throws AccessDeniedException if the store does not allow that, or not yet
+    public void deleteIf(Kind kind, long lastNumber, Predicate<ObjectName> isUnused)
+            throws IOException {
+        var page = List.of("");
+        do {
+            page = store.list(path(kind, ""), page.getLast(), PAGE_NAMES);
+            var unused = new ArrayList<String>();
+            var isLast = false;
+            for (var fileName : page) {
+                var found = ObjectName.parse(fileName);
+                isLast |= found != null && found.number() > lastNumber;
+                if (found != null && !isLast && isUnused.test(found)) {
+                    unused.add(path(kind, fileName));
+                }
+            }
+            if (!unused.isEmpty()) {
+                store.delete(unused);
+            }
+            page = isLast ? List.of() : page;
+        } while (page.size() == PAGE_NAMES);
     }
 }

@@ -1,100 +1,111 @@
 package io.balsa.server.service.backup.archive;
 
-import io.balsa.kv.store.model.Bytes;
+import com.google.protobuf.ByteString;
+
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.VersionFormat;
+import io.balsa.server.service.backup.format.ValueReference;
 
-import org.jspecify.annotations.Nullable;
-
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /// What a checkpoint records about an object with key-values. These are in revision order, and so
-/// are the value objects of a checkpoint. Later checkpoints name the same object while enough of it
-/// is live.
-///
-///     values = keyValue… 0
+/// are the value objects of a checkpoint. An object has all that were live between two addresses at
+/// the revision in its name. Later checkpoints name the same object while enough of it is live.
 ///
 /// @param bytes of all its keys and values
-/// @param live the addresses of those that the checkpoint has; empty if it has all
-public record ValueObject(String fileName, Address first, Address last, long bytes, Bytes live) {
-    /// Identifies a version of a key.
-    public record Address(long revision, int subRevision) implements Comparable<Address> {
-        private static final Comparator<Address> ORDER =
-                Comparator.comparingLong(Address::revision).thenComparingInt(Address::subRevision);
+/// @param live see [ValueReference#getLive]
+public record ValueObject(
+        ObjectName name,
+        ValueAddress first,
+        ValueAddress last,
+        int count,
+        long bytes,
+        ByteString live) {
 
-        public static Address of(KeyValue keyValue) {
-            return new Address(keyValue.modRevision(), keyValue.subRevision());
-        }
-
-        @Override
-        public int compareTo(Address other) {
-            return ORDER.compare(this, other);
-        }
+    /// @param keyValues at least one
+    public static ValueObject of(ObjectName name, List<KeyValue> keyValues) {
+        return new ValueObject(
+                name,
+                ValueAddress.of(keyValues.getFirst()),
+                ValueAddress.of(keyValues.getLast()),
+                keyValues.size(),
+                keyValues.stream().mapToLong(KeyValue::bytes).sum(),
+                ByteString.EMPTY);
     }
 
-    /// The checkpoint that a value object was written for; null if the name is not that of one.
-    public static @Nullable ObjectName originOf(String fileName) {
-        return ObjectName.parse(fileName.substring(0, Math.max(0, fileName.lastIndexOf('.'))));
+    static ValueObject of(ValueReference reference, String checkpoint)
+            throws DamagedObjectException {
+        var name = ObjectName.parse(reference.getName());
+        if (name == null) {
+            throw new DamagedObjectException(
+                    checkpoint, "names an object outside the backup", null);
+        }
+        return new ValueObject(
+                name,
+                new ValueAddress(reference.getFirstRevision(), reference.getFirstSubRevision()),
+                new ValueAddress(reference.getLastRevision(), reference.getLastSubRevision()),
+                reference.getCount(),
+                reference.getBytes(),
+                reference.getLive());
     }
 
-    public static String fileName(ObjectName origin, int number) {
-        return origin + "." + number;
+    public ValueReference reference() {
+        return ValueReference.newBuilder()
+                .setName(name.toString())
+                .setFirstRevision(first.revision())
+                .setFirstSubRevision(first.subRevision())
+                .setLastRevision(last.revision())
+                .setLastSubRevision(last.subRevision())
+                .setCount(count)
+                .setBytes(bytes)
+                .setLive(live)
+                .build();
+    }
+
+    /// The same object with all its key-values.
+    public ValueObject whole() {
+        return new ValueObject(name, first, last, count, bytes, ByteString.EMPTY);
     }
 
     /// The same object in a checkpoint that has only these of its key-values, at least one.
     public ValueObject keeping(List<KeyValue> survivors) {
-        if (survivors.stream().mapToLong(KeyValue::bytes).sum() == bytes) {
-            return new ValueObject(fileName, first, last, bytes, Bytes.EMPTY);
+        if (survivors.size() == count) {
+            return whole();
         }
         var addresses = ByteBuffer.allocate(2 * VersionFormat.NUMBER_BYTES_MAX * survivors.size());
-        var revision = first.revision;
+        var revision = first.revision();
         for (var keyValue : survivors) {
             VersionFormat.putNumber(addresses, keyValue.modRevision() - revision);
             VersionFormat.putNumber(addresses, keyValue.subRevision());
             revision = keyValue.modRevision();
         }
-        return new ValueObject(fileName, first, last, bytes, Bytes.copyOf(addresses.flip()));
-    }
-
-    /// Decodes the object, and returns its live key-values.
-    List<KeyValue> readLive(ObjectReader in) {
-        var keyValues = in.keyValues();
-        if (live.isEmpty()) {
-            return keyValues;
-        }
-        var wanted = new HashSet<Address>();
-        var addresses = live.buffer();
-        for (var revision = first.revision; addresses.hasRemaining(); ) {
-            revision += VersionFormat.readNumber(addresses);
-            wanted.add(new Address(revision, VersionFormat.readCount(addresses)));
-        }
-        return keyValues.stream().filter(each -> wanted.contains(Address.of(each))).toList();
-    }
-
-    void writeReference(ObjectWriter out) {
-        out.bytes(Bytes.of(fileName));
-        for (var address : List.of(first, last)) {
-            out.number(address.revision);
-            out.number(address.subRevision);
-        }
-        out.number(bytes);
-        out.bytes(live);
-    }
-
-    static ValueObject readReference(ObjectReader in) throws IOException {
-        var fileName = in.bytes().text();
-        if (originOf(fileName) == null || fileName.contains("/")) {
-            throw new IOException("it names an object outside the backup");
-        }
         return new ValueObject(
-                fileName,
-                new Address(in.number(), in.count()),
-                new Address(in.number(), in.count()),
-                in.number(),
-                in.bytes());
+                name, first, last, count, bytes, ByteString.copyFrom(addresses.flip()));
+    }
+
+    /// Those of the object's key-values that the checkpoint has.
+    List<KeyValue> liveOf(List<KeyValue> keyValues) {
+        var wanted = liveAddresses();
+        return keyValues.stream()
+                .filter(each -> live.isEmpty() || wanted.contains(ValueAddress.of(each)))
+                .toList();
+    }
+
+    int liveCount() {
+        return live.isEmpty() ? count : liveAddresses().size();
+    }
+
+    private Set<ValueAddress> liveAddresses() {
+        var wanted = new HashSet<ValueAddress>();
+        var addresses = live.asReadOnlyByteBuffer();
+        for (var revision = first.revision(); addresses.hasRemaining(); ) {
+            revision += VersionFormat.readNumber(addresses);
+            wanted.add(new ValueAddress(revision, VersionFormat.readCount(addresses)));
+        }
+        return wanted;
     }
 }

@@ -1,0 +1,206 @@
+package io.balsa.server.service.backup;
+
+import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.toSet;
+
+import io.balsa.server.service.backup.BackupLog.View;
+import io.balsa.server.service.backup.CheckSchedule.Item;
+import io.balsa.server.service.backup.ContinuousBackup.Parts;
+import io.balsa.server.service.backup.archive.Keyring;
+import io.balsa.server.service.backup.archive.Notice;
+import io.balsa.server.service.backup.archive.ObjectName;
+import io.balsa.server.service.backup.archive.Timeline;
+import io.balsa.server.service.backup.archive.Timeline.Kind;
+import io.balsa.server.service.backup.archive.Timeline.Sealed;
+import io.balsa.server.service.backup.archive.ValueObject;
+import io.balsa.server.service.backup.snapshot.Progress;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/// The backup to one timeline during one term. It decides when a checkpoint, a check and an expiry
+/// are due. Its methods block, and one thread at a time calls them. Each throws a [ForkException]
+/// if it meets another writer.
+final class TimelineBackup {
+    private static final Logger LOG = LoggerFactory.getLogger(TimelineBackup.class);
+
+    /// Bounds the number of change objects that a restore reads, if the store changes slowly.
+    private static final Duration CHECKPOINT_INTERVAL = Duration.ofHours(1);
+
+    /// If it changes quickly, a checkpoint follows changes of the store's size, or of this many
+    /// objects.
+    private static final int CHECKPOINT_OBJECTS_MIN = 16;
+
+    /// The period of checks and of expiry, in intervals, unless the retention is shorter: ten
+    /// minutes by default.
+    private static final int INTERVALS_PER_INSPECTION = 120;
+
+    /// For how long a notice is reported as a problem.
+    private static final Duration ALARM_PERIOD = Duration.ofDays(1);
+
+    private final Parts parts;
+    private final BackupLog log;
+    private final Timeline timeline;
+    private final CheckSchedule schedule = new CheckSchedule();
+    private final ChangeUploader changes;
+    private final CheckpointUploader checkpoints;
+    private final BackupCheck check;
+
+    private long bytesSinceCheckpoint;
+    private long liveBytes;
+    private long lastGap;
+    private long inspectionDueNanos;
+
+    TimelineBackup(Parts parts, BackupLog log) {
+        this.parts = parts;
+        this.log = log;
+        this.timeline = parts.archive().timeline(log.state().getTimeline());
+        this.changes = new ChangeUploader(parts, log, timeline);
+        this.checkpoints =
+                new CheckpointUploader(
+                        parts, timeline, (values, millis) -> schedule.add(Item.of(values), millis));
+        this.check = new BackupCheck(parts, log, timeline, changes, checkpoints, schedule);
+        this.inspectionDueNanos = parts.nanos();
+    }
+
+    String name() {
+        return timeline.name();
+    }
+
+    /// Whether the latest object can be restored, as far as is known.
+    boolean isRestorable() {
+        return log.oldest() != null && log.checkpoint() != null && !check.isDamaged();
+    }
+
+    boolean isDamaged() {
+        return check.isDamaged();
+    }
+
+    List<Notice> alarms() {
+        var since = parts.millis() - ALARM_PERIOD.toMillis();
+        return check.notices().stream().filter(notice -> notice.millis() > since).toList();
+    }
+
+    long checkedMillis() {
+        return schedule.checkedMillis();
+    }
+
+    /// Uploads the changes up to now, and returns the state that the latest object ends with. It
+    /// needs a pin.
+    View catchUp() throws IOException {
+        check.checkEnd();
+        var view = log.read();
+        changes.upload(view, this::onUploaded);
+        liveBytes = view.liveBytes();
+        return view;
+    }
+
+    private void onUploaded(Sealed object, long millis) {
+        check.onUploaded(object, millis);
+        bytesSinceCheckpoint += object.content().size();
+        lastGap = object.name().isGap() ? object.name().number() : lastGap;
+    }
+
+    boolean isCheckpointDue(BackupSettings settings) {
+        var last = log.checkpoint();
+        if (last == null || log.oldest() == null) {
+            return true;
+        }
+        var age = Duration.ofMillis(parts.millis() - last.millis()).abs();
+        var isOld =
+                age.compareTo(CHECKPOINT_INTERVAL) >= 0 || age.compareTo(settings.retention()) >= 0;
+        var bytesMax = Math.max(liveBytes, (long) CHECKPOINT_OBJECTS_MIN * parts.objectBytes());
+        return last.number() < log.latest().number() && (isOld || bytesSinceCheckpoint >= bytesMax);
+    }
+
+    /// Uploads a checkpoint, unless a gap overtakes it.
+    ///
+    /// @param view as [#catchUp] has just returned it
+    /// @param progress may catch up again
+    void checkpoint(View view, Progress progress) throws IOException {
+        var end = log.latest();
+        var base = requireNonNullElse(log.checkpoint(), ObjectName.ROOT);
+        var gaps = check.gaps();
+        var bytes = bytesSinceCheckpoint;
+        List<ValueObject> values;
+        try {
+            values = checkpoints.uploadValues(end, view, progress);
+        } finally {
+            if (check.gaps() != gaps) {
+                checkpoints.reuse(List.of());
+            }
+        }
+        if (check.gaps() != gaps || lastGap > end.number()) {
+            return;
+        }
+        var millis = parts.millis();
+        var name = checkpoints.upload(end.with(end.id(), base.id()), view, values);
+        var named = values.stream().map(Item::of).collect(toSet());
+        schedule.retain(item ->
+                item.kind() == Kind.CHANGES
+                        ? item.name().number() >= end.number()
+                        : named.contains(item));
+        schedule.add(Item.of(Kind.CHECKPOINTS, name), millis);
+        bytesSinceCheckpoint -= bytes;
+        inspectionDueNanos = parts.nanos();
+        log.update(state ->
+                state.setCheckpoint(name.toString())
+                        .setOldest(
+                                state.getOldest().isEmpty() ? name.toString() : state.getOldest())
+                        .setCheckedUnixMs(schedule.checkedMillis()));
+    }
+
+    /// Reads some objects back and, once per period, deletes what has expired. It needs a pin.
+    void inspect(BackupSettings settings) throws IOException {
+        var period =
+                Collections.min(
+                        List.of(
+                                settings.interval().multipliedBy(INTERVALS_PER_INSPECTION),
+                                settings.retention()));
+        if (!isRestorable()) {
+            return;
+        }
+        if (parts.nanos() - inspectionDueNanos >= 0) {
+            log.update(state -> state.setCheckedUnixMs(schedule.checkedMillis()));
+            var all = timeline.list(Kind.CHECKPOINTS, 0, Long.MAX_VALUE).names();
+            expire(all, parts.time().clock().cutoffMillis(settings.retention()));
+            check.chooseOlder(all);
+            inspectionDueNanos = parts.nanos() + period.toNanos();
+        }
+        check.step(period.toMillis());
+    }
+
+    /// The history before a fork is also that of the other writer.
+    private void expire(List<ObjectName> all, long cutoffMillis) throws IOException {
+        var now = parts.millis();
+        if (check.notices().stream().allMatch(notice -> notice.keepUntilMillis() < now)) {
+            var needed = schedule.all(Kind.VALUES).stream().map(Item::name).toList();
+            new BackupExpiry(new Timeline(timeline.store(), Keyring.NONE, name()), log)
+                    .deleteBefore(cutoffMillis, now, all, needed);
+        }
+    }
+
+    /// Leaves the timeline to the other writer, and tells both of the other.
+    void leave(Duration retention) throws IOException {
+        log.confirmLeadership();
+        var next = parts.newTimeline();
+        var now = parts.millis();
+        timeline.put(new Notice(now, now + retention.toMillis(), Notice.Kind.FORK, next));
+        parts.archive().timeline(next).put(new Notice(now, 0, Notice.Kind.FORK, name()));
+        LOG.warn(
+                "a copy of this cluster has written to the backup's timeline {}; continuing in {}",
+                name(),
+                next);
+        log.update(state ->
+                state.setTimeline(next)
+                        .clearLatest()
+                        .clearListed()
+                        .clearCheckpoint()
+                        .clearOldest());
+    }
+}
