@@ -9,7 +9,7 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.membership.RevisionBump;
-import io.balsa.server.startup.SnapshotRestore;
+import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
@@ -64,11 +64,11 @@ class RestoredClusterTest {
             voters.put(MemberId.of(voter), SimulatedCluster.peerAddress(voter));
         }
         var options =
-                new SnapshotRestore.Options(
+                new RestoredDirectory.Options(
                         new RevisionBump(revision), Duration.ZERO, Checksum.REQUIRED);
         var member = members.add(VirtualMembers.settings(id, 3, Map.of()));
         member.restore(
-                new SnapshotRestore(new KvStore().content(), options, Progress.IGNORED), voters);
+                new RestoredDirectory(new KvStore().content(), options, Progress.IGNORED), voters);
         member.start();
         return member;
     }

@@ -179,7 +179,7 @@ public final class ProcessMachine implements Supervisor.Machine {
 
     @Override
     public void restore(Identity owner) throws StartException {
-        BackupRestore.restoreConfigured(configured, owner);
+        ClusterRestore.restoreConfigured(configured, owner);
     }
 
     @Override

@@ -12,7 +12,7 @@ import io.balsa.server.service.backup.archive.Archive;
 import io.balsa.server.service.backup.archive.RestoreTarget;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.membership.RevisionBump;
-import io.balsa.server.startup.BackupRestore;
+import io.balsa.server.startup.ClusterRestore;
 import io.balsa.server.startup.StartException;
 
 import org.jspecify.annotations.Nullable;
@@ -96,7 +96,7 @@ public final class RestoreCommand implements Callable<Integer> {
         }
     }
 
-    private BackupRestore.Result restore(
+    private ClusterRestore.Result restore(
             Archive store, ServerConfig config, RestoreTarget wanted, Progress progress)
             throws IOException {
         var bump =
@@ -104,7 +104,7 @@ public final class RestoreCommand implements Callable<Integer> {
                         ? RevisionBump.at(Instant.now())
                         : new RevisionBump(startRevision);
         try {
-            return BackupRestore.into(config, progress).restore(store, wanted, bump);
+            return ClusterRestore.into(config, progress).restore(store, wanted, bump);
         } catch (StartException failure) {
             throw CommandLineFailure.failed(String.valueOf(failure.getMessage()), failure);
         }

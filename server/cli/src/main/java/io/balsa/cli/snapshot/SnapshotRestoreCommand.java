@@ -11,7 +11,7 @@ import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.membership.RevisionBump;
-import io.balsa.server.startup.SnapshotRestore;
+import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.server.startup.StartException;
 
 import org.jspecify.annotations.Nullable;
@@ -117,8 +117,8 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
     /// Returns the revision of the snapshot.
     private long restore(ServerConfig configuration, FileProgress progress) throws IOException {
         try {
-            var restoring = new SnapshotRestore.Options(bump(), leaseGrace, hashCheck.checksum());
-            return SnapshotRestore.restore(file, configuration, restoring, progress);
+            var restoring = new RestoredDirectory.Options(bump(), leaseGrace, hashCheck.checksum());
+            return RestoredDirectory.restore(file, configuration, restoring, progress);
         } catch (StartException failure) {
             throw CommandLineFailure.failed(String.valueOf(failure.getMessage()), failure);
         }

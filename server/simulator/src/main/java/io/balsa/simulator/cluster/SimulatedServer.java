@@ -51,7 +51,7 @@ import io.balsa.server.startup.ClusterId;
 import io.balsa.server.startup.CompositeObserver;
 import io.balsa.server.startup.IntentReader;
 import io.balsa.server.startup.MemberStarter;
-import io.balsa.server.startup.SnapshotRestore;
+import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.server.telemetry.tracing.Tracing;
 import io.balsa.simulator.world.Host;
@@ -355,7 +355,7 @@ public final class SimulatedServer implements FaultTarget {
     /// Fills its empty disk, as `balsa snapshot restore` does.
     ///
     /// @param voters the peer addresses of the new cluster's members
-    public void restore(SnapshotRestore backup, SortedMap<MemberId, String> voters)
+    public void restore(RestoredDirectory backup, SortedMap<MemberId, String> voters)
             throws IOException {
         restore(backup, voters, null);
     }
@@ -364,14 +364,14 @@ public final class SimulatedServer implements FaultTarget {
     ///
     /// @param predecessor a member of the cluster that the backup comes from
     public void restore(
-            SnapshotRestore backup,
+            RestoredDirectory backup,
             SortedMap<MemberId, String> voters,
             @Nullable Identity predecessor)
             throws IOException {
         var old = predecessor == null ? 0 : predecessor.cluster();
         var id = voters.containsKey(id()) ? id() : voters.firstKey();
         var member =
-                new SnapshotRestore.InitialMember(
+                new RestoredDirectory.InitialMember(
                         ClusterId.of(configured) ^ (old & 0xFFFF), id, voters, old);
         identity = new Identity(member.cluster(), id);
         try (var stores = openStores()) {

@@ -11,7 +11,7 @@ import io.balsa.server.VirtualMembers;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.membership.RevisionBump;
-import io.balsa.server.startup.SnapshotRestore;
+import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 
@@ -92,9 +92,9 @@ class RecipesAfterARestoreTest {
         members.cluster().decommission(member);
         member = members.add(VirtualMembers.settings(1, 1, Map.of()));
         var bump = isBumped ? RevisionBump.at(member.host().timeOfDay()) : null;
-        var options = new SnapshotRestore.Options(bump, Duration.ZERO, Checksum.REQUIRED);
+        var options = new RestoredDirectory.Options(bump, Duration.ZERO, Checksum.REQUIRED);
         member.restore(
-                new SnapshotRestore(backup, options, Progress.IGNORED),
+                new RestoredDirectory(backup, options, Progress.IGNORED),
                 new TreeMap<>(Map.of(member.id(), SimulatedCluster.peerAddress(1))));
         member.start();
         members.advance(RECONNECTION);

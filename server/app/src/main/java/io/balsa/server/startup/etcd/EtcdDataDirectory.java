@@ -9,7 +9,7 @@ import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.codec.Sha256;
 import io.balsa.server.service.membership.RevisionBump;
-import io.balsa.server.startup.SnapshotRestore;
+import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.server.startup.StartException;
 
 import org.jspecify.annotations.Nullable;
@@ -154,14 +154,14 @@ public final class EtcdDataDirectory {
         var file = FileDisk.openReadOnly(snap.resolve("db"));
         try (var snapshot = SnapshotFile.open(file, Progress.IGNORED, Checksum.OPTIONAL)) {
             var member =
-                    new SnapshotRestore.InitialMember(
+                    new RestoredDirectory.InitialMember(
                             clusterId(restore, snapshot),
                             restore.members().idOf(restore.name()),
                             voters,
                             snapshot.cluster());
             var options =
-                    new SnapshotRestore.Options(bump(snapshot), Duration.ZERO, Checksum.OPTIONAL);
-            new SnapshotRestore(snapshot, options, Progress.IGNORED)
+                    new RestoredDirectory.Options(bump(snapshot), Duration.ZERO, Checksum.OPTIONAL);
+            new RestoredDirectory(snapshot, options, Progress.IGNORED)
                     .create(importing, member, config);
         }
     }

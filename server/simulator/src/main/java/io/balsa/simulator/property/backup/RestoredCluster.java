@@ -8,7 +8,7 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.membership.RevisionBump;
-import io.balsa.server.startup.SnapshotRestore;
+import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.server.startup.StartException;
 import io.balsa.simulator.cluster.Hardware;
 import io.balsa.simulator.cluster.SimulatedApiClient;
@@ -64,8 +64,8 @@ final class RestoredCluster implements AutoCloseable {
         for (var member : cluster.members()) {
             world.runFor(random.nextLong(PAUSE_NANOS_MAX));
             var bump = isBumped ? RevisionBump.at(member.host().timeOfDay()) : null;
-            var options = new SnapshotRestore.Options(bump, LEASE_GRACE, Checksum.REQUIRED);
-            member.restore(new SnapshotRestore(backup, options, Progress.IGNORED), voters);
+            var options = new RestoredDirectory.Options(bump, LEASE_GRACE, Checksum.REQUIRED);
+            member.restore(new RestoredDirectory(backup, options, Progress.IGNORED), voters);
             member.start();
         }
         new EveryoneIsServed(cluster).await(List::of);

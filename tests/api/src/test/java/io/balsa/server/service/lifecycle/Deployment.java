@@ -11,7 +11,7 @@ import io.balsa.server.VirtualMembers;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.membership.RevisionBump;
-import io.balsa.server.startup.SnapshotRestore;
+import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.ClusterGrpc;
@@ -195,9 +195,10 @@ final class Deployment {
         first.wipe();
         first.disk().powerOn();
         var bump = RevisionBump.at(first.host().timeOfDay());
-        var options = new SnapshotRestore.Options(bump, Duration.ZERO, Checksum.REQUIRED);
+        var options = new RestoredDirectory.Options(bump, Duration.ZERO, Checksum.REQUIRED);
         var content = members.cluster().ledger().store().content();
-        first.restore(new SnapshotRestore(content, options, Progress.IGNORED), voters, predecessor);
+        first.restore(
+                new RestoredDirectory(content, options, Progress.IGNORED), voters, predecessor);
         first.start();
     }
 

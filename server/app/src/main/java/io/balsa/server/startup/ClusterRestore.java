@@ -16,7 +16,7 @@ import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.lifecycle.Intent;
 import io.balsa.server.service.membership.RevisionBump;
-import io.balsa.server.startup.SnapshotRestore.InitialMember;
+import io.balsa.server.startup.RestoredDirectory.InitialMember;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,8 +35,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// Restores a continuous backup into the data directory of one member, as a new cluster that the
 /// other members then join. The cluster gets a new id, so no old member can connect to it.
-public final class BackupRestore {
-    private static final Logger LOG = LoggerFactory.getLogger(BackupRestore.class);
+public final class ClusterRestore {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterRestore.class);
     private static final long LOG_INTERVAL_NANOS = SECONDS.toNanos(10);
 
     private final ServerConfig config;
@@ -48,7 +48,7 @@ public final class BackupRestore {
     /// @param problems the damaged objects that were not needed after all
     public record Result(long revision, Instant time, List<String> problems) {}
 
-    private BackupRestore(ServerConfig config, Identity first, Progress progress) {
+    private ClusterRestore(ServerConfig config, Identity first, Progress progress) {
         this.config = config;
         this.progress = progress;
         this.first = first;
@@ -57,7 +57,7 @@ public final class BackupRestore {
     /// Prepares a restore into the data directory of a member that is not running.
     ///
     /// @throws StartException if the configuration is that of one of several initial members
-    public static BackupRestore into(ServerConfig configured, Progress progress)
+    public static ClusterRestore into(ServerConfig configured, Progress progress)
             throws StartException {
         var hasJoinAddresses = IntentReader.hasJoinAddresses(configured);
         var config = hasJoinAddresses ? configured : IntentReader.asInitialMember(configured);
@@ -72,7 +72,7 @@ public final class BackupRestore {
                 config.cluster().id() == null
                         ? Intent.newCluster(named, new SecureRandom())
                         : named;
-        return new BackupRestore(config, new Identity(cluster, config.node().id()), progress);
+        return new ClusterRestore(config, new Identity(cluster, config.node().id()), progress);
     }
 
     /// Creates the data directory atomically.
@@ -84,7 +84,7 @@ public final class BackupRestore {
             throws StartException, IOException {
         var reader = source.reader();
         var spans = reader.spans();
-        SnapshotRestore.check(bump, spans.isEmpty() ? 0 : spans.getLast().last().revision());
+        RestoredDirectory.check(bump, spans.isEmpty() ? 0 : spans.getLast().last().revision());
         return reader.read(
                 target,
                 progress,
@@ -98,8 +98,8 @@ public final class BackupRestore {
             throws StartException, IOException {
         var voters = new TreeMap<>(Map.of(first.member(), config.node().advertised().toString()));
         var member = new InitialMember(first.cluster(), first.member(), voters, predecessor);
-        var options = new SnapshotRestore.Options(bump, Duration.ZERO, Checksum.REQUIRED);
-        new SnapshotRestore(content, options, progress)
+        var options = new RestoredDirectory.Options(bump, Duration.ZERO, Checksum.REQUIRED);
+        new RestoredDirectory(content, options, progress)
                 .create(config.node().dataDirectory(), member, config);
     }
 
@@ -107,7 +107,7 @@ public final class BackupRestore {
     /// cluster.
     public static void restoreConfigured(ServerConfig config, Identity first)
             throws StartException {
-        new BackupRestore(config, first, loggedProgress())
+        new ClusterRestore(config, first, loggedProgress())
                 .restore(requireNonNull(config.restore()));
     }
 

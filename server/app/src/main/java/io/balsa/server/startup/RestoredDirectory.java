@@ -48,7 +48,7 @@ import java.util.function.Consumer;
 /// Each log ends with its own bump in a term of its own, as if that member had led the term and
 /// crashed before it replicated the entry. The first real leader commits its bump before any write,
 /// and overwrites those of the others.
-public final class SnapshotRestore {
+public final class RestoredDirectory {
     private static final EntryId FIRST = new EntryId(1, 1);
 
     /// The terms up to this one are those of the bumps. Elections begin after it.
@@ -61,7 +61,7 @@ public final class SnapshotRestore {
     /// Prepares to restore a snapshot that is already open, so [Options#checksum] has no effect.
     ///
     /// @throws StartException if an option is out of range
-    public SnapshotRestore(StoreContent snapshot, Options options, Progress progress)
+    public RestoredDirectory(StoreContent snapshot, Options options, Progress progress)
             throws StartException {
         check(options, snapshot.revision());
         this.bump = options.bump;
@@ -97,7 +97,7 @@ public final class SnapshotRestore {
                 SnapshotFile.open(FileDisk.openReadOnly(file), progress, options.checksum)) {
 
             check(snapshot, config);
-            var restore = new SnapshotRestore(snapshot, options, progress);
+            var restore = new RestoredDirectory(snapshot, options, progress);
             var member =
                     new InitialMember(
                             ClusterId.of(config),
