@@ -12,6 +12,7 @@ provide() {
       root) [ "$(id -u)" = 0 ] ;;
       chromium | conntrack | containerd | debootstrap | dpkg | haproxy | iptables | jq | openssl | patroni | podman | runc | catatonit)
         from_debian "$need" "$need" ;;
+      age-keygen) from_debian age-keygen age ;;
       cni) from_debian /usr/lib/cni/bridge containernetworking-plugins ;;
       etcd) from_debian etcd etcd-server ;;
       etcdctl) from_debian etcdctl etcd-client ;;

@@ -15,10 +15,13 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.utils.Md5Utils;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -47,11 +50,15 @@ final class S3ObjectStore implements ObjectStore {
         this.location = location;
     }
 
+    /// With the one checksum that all servers know. A bucket with Object Lock needs one.
     @Override
     public void put(String name, byte[] content) throws IOException {
         call(s3 ->
                 s3.putObject(
-                        request -> request.bucket(location.bucket()).key(key(name)),
+                        request ->
+                                request.bucket(location.bucket())
+                                        .key(key(name))
+                                        .contentMD5(Md5Utils.md5AsBase64(content)),
                         RequestBody.fromContentProvider(
                                 () -> new ByteArrayInputStream(content),
                                 content.length,
@@ -107,8 +114,20 @@ final class S3ObjectStore implements ObjectStore {
     @Override
     public void delete(List<String> names) throws IOException {
         for (var name : names) {
-            call(s3 ->
-                    s3.deleteObject(request -> request.bucket(location.bucket()).key(key(name))));
+            try {
+                call(s3 ->
+                        s3.deleteObject(
+                                request -> request.bucket(location.bucket()).key(key(name))));
+            } catch (IOException failure) {
+                // Servers disagree on the status for a locked object.
+                if (failure.getCause() instanceof S3Exception refused
+                        && List.of(400, 403, 405, 409).contains(refused.statusCode())) {
+                    throw (IOException)
+                            new AccessDeniedException(name, null, refused.getMessage())
+                                    .initCause(refused);
+                }
+                throw failure;
+            }
         }
     }
 
@@ -147,14 +166,16 @@ final class S3ObjectStore implements ObjectStore {
                         .httpClientBuilder(
                                 UrlConnectionHttpClient.builder()
                                         .connectionTimeout(CONNECT_TIMEOUT)
-                                        .socketTimeout(READ_TIMEOUT))
+                                        .socketTimeout(READ_TIMEOUT)
+                                        .tlsTrustManagersProvider(location.trust()))
                         .overrideConfiguration(calls -> calls.apiCallTimeout(CALL_TIMEOUT))
                         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                         .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                         .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false));
         var region = location.region();
+        builder.forcePathStyle(location.isPathStyle());
         if (location.endpoint() != null) {
-            builder.endpointOverride(location.endpoint()).forcePathStyle(true);
+            builder.endpointOverride(location.endpoint());
             // Such a server rarely has regions, but a signature needs one.
             region =
                     region != null

@@ -13,8 +13,8 @@ import java.util.HashMap;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/// An S3 server with one bucket, on loopback. It checks no signatures, and lists two names per
-/// page.
+/// An S3 server with one bucket, on loopback. It checks no signatures, lists two names per page,
+/// and demands a checksum of each upload, as under an Object Lock.
 final class InProcessS3 implements AutoCloseable {
     private static final String BUCKET = "/bucket";
     private static final int PAGE_NAMES = 2;
@@ -47,8 +47,11 @@ final class InProcessS3 implements AutoCloseable {
             var body = exchange.getRequestBody().readAllBytes();
             switch (exchange.getRequestMethod()) {
                 case "PUT" -> {
-                    objects.put(key, body);
-                    exchange.sendResponseHeaders(200, -1);
+                    var hasChecksum = exchange.getRequestHeaders().containsKey("Content-MD5");
+                    if (hasChecksum) {
+                        objects.put(key, body);
+                    }
+                    exchange.sendResponseHeaders(hasChecksum ? 200 : 400, -1);
                 }
                 case "DELETE" -> {
                     objects.remove(key);

@@ -12,6 +12,7 @@ import io.balsa.simulator.world.SimulatedProcess;
 import io.balsa.simulator.world.World;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -19,6 +20,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /// The object store that all members of a cluster share. Its own methods take no time and never
 /// fail; members reach it through [#connect].
@@ -29,6 +31,7 @@ public final class SimulatedObjectStore implements ObjectStore {
     private final World world;
     private final NavigableMap<String, Bytes> objects = new TreeMap<>();
     private BiConsumer<String, Bytes> onPut = (_, _) -> {};
+    private Predicate<String> isLocked = _ -> false;
     private Conditions conditions = Conditions.GOOD;
 
     /// How calls of members fare.
@@ -46,6 +49,11 @@ public final class SimulatedObjectStore implements ObjectStore {
 
     public void setConditions(Conditions changed) {
         conditions = changed;
+    }
+
+    /// Members may not delete these objects, from now on.
+    public void lock(Predicate<String> names) {
+        isLocked = names;
     }
 
     /// Calls `listener` before each object is stored.
@@ -132,7 +140,11 @@ public final class SimulatedObjectStore implements ObjectStore {
 
         @Override
         public void delete(List<String> names) throws IOException {
-            call(() -> SimulatedObjectStore.this.delete(names));
+            var unlocked = names.stream().takeWhile(isLocked.negate()).toList();
+            call(() -> SimulatedObjectStore.this.delete(unlocked));
+            if (unlocked.size() < names.size()) {
+                throw new AccessDeniedException(names.get(unlocked.size()));
+            }
         }
 
         /// The effect outlives a crash of the caller.
