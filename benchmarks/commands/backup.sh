@@ -64,7 +64,7 @@ measure_restore() {
   members=()
   rm -rf "${data:?}/$port-1"
   began=$(millis)
-  JAVA_HOME=$jdk "$app/bin/balsa" restore --from "$(destination restore)" --data-dir "$data/restored" >/dev/null ||
+  JAVA_HOME=$jdk "$app/bin/balsa" restore "$(destination restore)" --data-dir "$data/restored" >/dev/null ||
     fail 'the restore failed'
   echo "restore $(($(millis) - began)) ms"
 }

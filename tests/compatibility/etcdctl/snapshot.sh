@@ -69,7 +69,7 @@ compare etcd-content 'etcd has what Balsa had'
 ctl snapshot save "$work_dir/of-etcd"
 
 step 'Serve that with Balsa'
-"$balsa" snapshot restore "$work_dir/of-etcd" --keep-revisions --data-dir "$work_dir/again" \
+"$balsa" restore "$work_dir/of-etcd" --keep-revisions --data-dir "$work_dir/again" \
   --listen-addr "$host:0" --set cluster.name=again 9>&-
 take_port
 url=$host:$port

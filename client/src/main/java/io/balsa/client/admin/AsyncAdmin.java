@@ -224,7 +224,7 @@ public final class AsyncAdmin {
     }
 
     /// Streams a snapshot of this member's whole store to `to`. It can be restored as a new cluster
-    /// with `balsa snapshot restore`, or by etcd. It has no timeout.
+    /// with `balsa restore`, or by etcd. It has no timeout.
     public SnapshotDownload downloadSnapshot(Endpoint member, OutputStream to) {
         return SnapshotDownload.start(callContext, member, to);
     }

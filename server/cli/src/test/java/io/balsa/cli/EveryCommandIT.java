@@ -10,6 +10,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 
 import io.balsa.cli.terminal.Json;
 import io.balsa.raft.testkit.network.FreePorts;
+import io.balsa.server.Server;
+import io.balsa.server.config.ConfigReader;
 import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Named;
@@ -75,12 +77,12 @@ class EveryCommandIT {
             backup list --from $D/backups
             backup verify --from $D/backups
             ! backup key $D/backups
-            restore --from $D/backups --data-dir $D/restored
+            restore $D/backups --data-dir $D/restored
             snapshot save $D/saved $C
             snapshot status $D/saved
-            snapshot restore $D/saved --data-dir $D/data --set cluster.name=new
+            restore $D/saved --data-dir $D/data
             data verify $D/data
-            data log $D/data
+            data log $D/stopped
             data salvage $D/data $D/again
             ! migrate --from 127.0.0.1:1 --from-cert x $C
             user add root --no-password $C
@@ -189,6 +191,19 @@ class EveryCommandIT {
         var endpoint = TestCluster.endpoint(cluster.alone(Map.of("backup.url", backups)));
         TestCluster.await(
                 () -> CliRunner.run("backup", "verify", "--from", backups).exitCode() == 0);
+        var stopped =
+                Map.of(
+                        "node.data_dir",
+                        directory.resolve("stopped").toString(),
+                        "node.node_id",
+                        "1",
+                        "cluster.bootstrap",
+                        "true",
+                        "node.listen_addr",
+                        "127.0.0.1:0",
+                        "http.listen_addr",
+                        "127.0.0.1:0");
+        Server.start(ConfigReader.withoutFile(stopped)).close();
         var granted = CliRunner.run("lease", "grant", "1h", "-e", endpoint, "-o", "json");
         var lease = Json.parse(granted.out()).get("lease").asText();
         for (var sample : SAMPLES.replace("$L", lease).lines().toList()) {

@@ -3,12 +3,12 @@ package io.balsa.server;
 import static com.google.protobuf.ByteString.copyFromUtf8;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.core.MemberId;
 import io.balsa.server.service.backup.snapshot.Progress;
-import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
-import io.balsa.server.service.membership.RevisionBump;
+import io.balsa.server.service.time.RevisionBump;
 import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
@@ -29,23 +29,32 @@ class RestoredClusterTest {
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
     @Test
-    void membersThatAreRestoredAtDifferentTimesAgreeOnOneBump() throws Exception {
-        var restored = List.of(restore(1, 1_000), restore(2, 2_000), restore(3, 3_000));
+    void theFirstLeaderBumpsTheRevisionBeforeAnyRequestAndIgnoresAWrongClock() throws Exception {
+        var restored = List.of(restore(1), restore(2), restore(3));
+        var now = restored.getLast().host().timeOfDay();
+        restored.getFirst().host().offsetWallClock(Duration.ofDays(-100).toNanos());
 
-        var written = put(restored.getFirst());
+        var first = revision(restored.getFirst());
 
-        assertThat(written).isIn(1_001L, 2_001L, 3_001L);
-        assertThat(restored).map(this::revision).containsOnly(written);
+        assertThat(first)
+                .isBetween(
+                        RevisionBump.at(now).revision(),
+                        RevisionBump.at(now.plusSeconds(5)).revision());
+        assertThat(put(restored.getFirst())).isEqualTo(first + 1);
+        assertThat(restored.getFirst().state().term()).isLessThan(10);
     }
 
-    /// The leader's log has an entry at the index of each member's own bump.
     @Test
-    void aMemberThatIsRestoredAfterTheFirstWriteDiscardsItsBump() throws Exception {
-        var first = restore(1, 1_000);
-        var second = restore(2, 1_000);
+    void aMemberDoesNotServeAloneAndOneThatIsRestoredLaterCatchesUp() throws Exception {
+        var first = restore(1);
+        var local =
+                RangeRequest.newBuilder().setKey(copyFromUtf8("k")).setSerializable(true).build();
+        assertThatThrownBy(() -> KVGrpc.newBlockingStub(members.channel(first)).range(local))
+                .hasMessageStartingWith("UNAVAILABLE");
+        var second = restore(2);
         var written = put(first);
 
-        var late = restore(3, 900_000);
+        var late = restore(3);
 
         assertThat(List.of(first, second, late)).map(this::revision).containsOnly(written);
     }
@@ -58,14 +67,12 @@ class RestoredClusterTest {
                 .isLessThan(1L << 53);
     }
 
-    private SimulatedServer restore(long id, long revision) throws Exception {
+    private SimulatedServer restore(long id) throws Exception {
         var voters = new TreeMap<MemberId, String>();
         for (var voter = 1; voter <= 3; voter++) {
             voters.put(MemberId.of(voter), SimulatedCluster.peerAddress(voter));
         }
-        var options =
-                new RestoredDirectory.Options(
-                        new RevisionBump(revision), Duration.ZERO, Checksum.REQUIRED);
+        var options = RestoredDirectory.Options.DEFAULT;
         var member = members.add(VirtualMembers.settings(id, 3, Map.of()));
         member.restore(
                 new RestoredDirectory(new KvStore().content(), options, Progress.IGNORED), voters);

@@ -162,7 +162,7 @@ public record ServerConfig(
 
     /// What a member restores if it founds a cluster.
     ///
-    /// @param from a continuous backup, or a snapshot file
+    /// @param from a continuous backup, a snapshot file or a data directory
     public record Restore(BackupLocation from, RestoreTarget target) {}
 
     /// The member itself.

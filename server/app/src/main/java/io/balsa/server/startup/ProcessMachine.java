@@ -32,7 +32,6 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -185,11 +184,6 @@ public final class ProcessMachine implements Supervisor.Machine {
     @Override
     public void discard() throws IOException {
         DataDirectory.discard(path, Subdirectories.ALL);
-    }
-
-    @Override
-    public Instant now() {
-        return Instant.now();
     }
 
     // ---- The peer port ----

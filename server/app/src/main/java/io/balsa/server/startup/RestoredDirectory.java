@@ -5,7 +5,11 @@ import static io.balsa.kv.store.command.Command.BumpRevision.REVISION_MAX;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.auth.AuthState;
+import io.balsa.kv.store.auth.User;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.raft.core.Ballot;
 import io.balsa.raft.core.EntryId;
@@ -17,15 +21,14 @@ import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.service.auth.Passwords;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
-import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.lifecycle.RecoveryFiles;
-import io.balsa.server.service.membership.RevisionBump;
+import io.balsa.server.service.time.RevisionBump;
 import io.balsa.server.startup.directory.Subdirectories;
 
 import org.jspecify.annotations.Nullable;
@@ -35,46 +38,64 @@ import java.io.UncheckedIOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
-/// Restores a snapshot into the data directory of a member of a new cluster.
-///
-/// Each initial member is restored from the same snapshot, with its own configuration. They then
-/// start with the same state, as if the first log entry had created it.
-///
-/// They are restored at different times, so their [RevisionBump]s differ, and Raft chooses one.
-/// Each log ends with its own bump in a term of its own, as if that member had led the term and
-/// crashed before it replicated the entry. The first real leader commits its bump before any write,
-/// and overwrites those of the others.
+/// Fills the data directory of a member of a new cluster with the content of a store, as if the
+/// first log entry had created it. Members that are filled with the same content start alike.
 public final class RestoredDirectory {
     private static final EntryId FIRST = new EntryId(1, 1);
 
-    /// The terms up to this one are those of the bumps. Elections begin after it.
-    private static final long BUMP_TERM_MAX = 1_000_000;
+    /// With a higher cost, bcrypt takes many seconds for each login.
+    private static final Pattern COSTLY_BCRYPT = Pattern.compile("\\$2.\\$(1[89]|[2-9]\\d)\\$.*");
+
+    private static final int KEYS_NAMED_MAX = 20;
 
     private final StoreContent content;
-    private final @Nullable RevisionBump bump;
+    private final Options options;
     private final Progress progress;
 
-    /// Prepares to restore a snapshot that is already open, so [Options#checksum] has no effect.
-    ///
     /// @throws StartException if an option is out of range
-    public RestoredDirectory(StoreContent snapshot, Options options, Progress progress)
+    public RestoredDirectory(StoreContent content, Options options, Progress progress)
             throws StartException {
-        check(options, snapshot.revision());
-        this.bump = options.bump;
-        this.content = new AdjustedContent(snapshot, bump == null, options.leaseGrace.toMillis());
+        var start = options.startRevision;
+        if (start != null) {
+            checkContinues(start, content.revision());
+        }
+        if (options.leaseGrace.compareTo(Duration.ofSeconds(SnapshotFile.TTL_SECONDS_MAX)) > 0) {
+            throw new StartException(
+                    "--lease-grace must be at most %ds".formatted(SnapshotFile.TTL_SECONDS_MAX),
+                    null);
+        }
+        this.content = content;
+        this.options = options;
         this.progress = progress;
     }
 
-    /// How to restore a snapshot.
+    /// How to restore.
     ///
-    /// @param bump where the revisions continue, without the history. Null keeps both, which is
-    ///   safe only if no client has seen a write that the snapshot lacks
+    /// @param keepsRevisions whether the revisions and the history stay, which is safe only if no
+    ///   client has seen a write that the content lacks
+    /// @param startRevision where they continue otherwise; null for the first leader's
+    ///   [RevisionBump]
     /// @param leaseGrace the minimum remaining TTL of restored leases
-    public record Options(@Nullable RevisionBump bump, Duration leaseGrace, Checksum checksum) {}
+    /// @param acceptsPartial whether content that is incomplete or has flaws will do
+    public record Options(
+            boolean keepsRevisions,
+            @Nullable Long startRevision,
+            Duration leaseGrace,
+            boolean acceptsPartial) {
+        public static final Options DEFAULT = new Options(false, null, Duration.ZERO, false);
+    }
+
+    /// What was restored.
+    ///
+    /// @param flaws what no store could have had, and what was done about it
+    public record Summary(long keys, int leases, int users, List<String> flaws) {}
 
     /// A member of the new cluster.
     ///
@@ -83,77 +104,32 @@ public final class RestoredDirectory {
     public record InitialMember(
             long cluster, MemberId id, SortedMap<MemberId, String> voters, long predecessor) {}
 
-    /// Creates the configured data directory atomically.
-    ///
-    /// @return the revision of the snapshot
-    /// @throws StartException if the configuration or the directory is unsuitable; the message says
-    ///   what to do
-    /// @throws IOException if the snapshot cannot be read or the directory cannot be written
-    public static long restore(
-            Path file, ServerConfig configured, Options options, Progress progress)
-            throws StartException, IOException {
-        var config = IntentReader.asInitialMember(configured);
-        try (var snapshot =
-                SnapshotFile.open(FileDisk.openReadOnly(file), progress, options.checksum)) {
-
-            check(snapshot, config);
-            var restore = new RestoredDirectory(snapshot, options, progress);
-            var member =
-                    new InitialMember(
-                            ClusterId.of(config),
-                            config.node().id(),
-                            ClusterId.initialMembers(config),
-                            snapshot.cluster());
-            restore.create(config.node().dataDirectory(), member, config);
-            return snapshot.revision();
-        }
-    }
-
-    /// Rejects a bump that does not exceed `revision`, or is too large.
-    public static void check(@Nullable RevisionBump bump, long revision) throws StartException {
-        if (bump != null && (bump.revision() <= revision || bump.revision() > REVISION_MAX)) {
+    /// Rejects a first revision that does not exceed `revision`, or is too large.
+    static void checkContinues(long start, long revision) throws StartException {
+        if (start <= revision || start > REVISION_MAX) {
             throw new StartException(
                     ("cannot continue at revision %d, because the backup is at %d. Check this"
                                     + " machine's clock, or set --start-revision above every"
                                     + " revision that clients have seen, and at most to %d")
-                            .formatted(bump.revision(), revision, REVISION_MAX),
+                            .formatted(start, revision, REVISION_MAX),
                     null);
         }
     }
 
-    private static void check(Options options, long revision) throws StartException {
-        check(options.bump, revision);
-        if (options.leaseGrace.compareTo(Duration.ofSeconds(SnapshotFile.TTL_SECONDS_MAX)) > 0) {
-            throw new StartException(
-                    "--lease-grace must be at most %ds".formatted(SnapshotFile.TTL_SECONDS_MAX),
-                    null);
-        }
-    }
-
-    private static void check(SnapshotFile snapshot, ServerConfig config) throws StartException {
-        if (snapshot.cluster() == ClusterId.of(config)) {
-            throw new StartException(
-                    ("the snapshot was taken from this same cluster. Its old"
-                                    + " members must never connect to restored ones: set"
-                                    + " cluster.name on all restored members to something other"
-                                    + " than %s")
-                            .formatted(config.cluster().name()),
-                    null);
-        }
-    }
-
-    /// Creates the data directory of one member. Values go straight to the revision files, so a
-    /// restore needs no more heap than the member.
+    /// Creates the data directory of one member, atomically. Values go straight to the revision
+    /// files, so a restore needs no more heap than the member.
     ///
     /// @param config for the sizes of the files
-    public void create(Path target, InitialMember member, ServerConfig config)
+    public Summary create(Path target, InitialMember member, ServerConfig config)
             throws StartException, IOException {
+        var summary = new Summary[1];
         try {
             DataDirectory.create(
                     target,
                     member.cluster,
                     member.id,
-                    directory -> writeTo(directory, member, config));
+                    directory -> summary[0] = writeTo(directory, member, config));
+            return summary[0];
         } catch (DirectoryNotEmptyException occupied) {
             throw new StartException(
                     "%s is not empty: choose a new directory with node.data_dir".formatted(target),
@@ -163,7 +139,7 @@ public final class RestoredDirectory {
         }
     }
 
-    private void writeTo(DataDirectory directory, InitialMember member, ServerConfig config)
+    private Summary writeTo(DataDirectory directory, InitialMember member, ServerConfig config)
             throws IOException {
         try (var log =
                         SegmentedLog.open(
@@ -174,7 +150,7 @@ public final class RestoredDirectory {
                         new KvStore(
                                 directory.disk(Subdirectories.REVISIONS),
                                 config.storage().store())) {
-            writeTo(log, snapshots, directory.disk(Subdirectories.RECOVERY), member, store);
+            return writeTo(log, snapshots, directory.disk(Subdirectories.RECOVERY), member, store);
         }
     }
 
@@ -182,7 +158,7 @@ public final class RestoredDirectory {
     /// atomic: discard them if it fails.
     ///
     /// @param store an empty store on the member's disk, which writes the revision files
-    public void writeTo(
+    public Summary writeTo(
             LogStore log,
             DiskSnapshots snapshots,
             Disk recovery,
@@ -192,7 +168,29 @@ public final class RestoredDirectory {
         if (member.predecessor != 0) {
             new RecoveryFiles(recovery).addPredecessor(member.predecessor);
         }
-        store.restore(content);
+        var flaws = new ArrayList<String>();
+        var adjusted =
+                new AdjustedContent(
+                        content,
+                        options.keepsRevisions,
+                        options.leaseGrace.toMillis(),
+                        withUsablePasswords(content.auth(), flaws));
+        store.restore(adjusted);
+        findKeysWithoutLease(store, flaws);
+        if (!flaws.isEmpty() && !options.acceptsPartial) {
+            throw new IOException(
+                    String.join("; ", flaws)
+                            + ". To restore it nevertheless, use 'balsa restore --partial'");
+        }
+        if (!options.keepsRevisions) {
+            var _ = store.apply(FIRST, CommandFormat.encode(new Command.RequireBump()));
+        }
+        if (options.startRevision != null) {
+            var _ =
+                    store.apply(
+                            FIRST,
+                            CommandFormat.encode(new Command.BumpRevision(options.startRevision)));
+        }
         var membership = Membership.ofVoters(member.voters);
         var metadata = new SnapshotMetadata(FIRST, new MembershipEntry(FIRST, membership));
         try (var view = store.view();
@@ -200,28 +198,61 @@ public final class RestoredDirectory {
             progress.report("saving the index of", 0);
             view.writeTo(draft.stream());
             draft.finish();
-            log.write(firstWrite(member));
+            log.write(LogWrite.reset(new Ballot(FIRST.term(), null), FIRST));
             progress.report("saving the index of", 1);
         }
+        return new Summary(
+                store.frozenKeyValues().count(KeyRange.ALL),
+                store.content().leases().size(),
+                store.auth().users().size(),
+                flaws);
     }
 
-    /// The term also depends on the bump. Otherwise a member that is restored once more, into the
-    /// cluster that runs by then, would take its new entry for the committed one.
-    private LogWrite firstWrite(InitialMember member) {
-        if (bump == null) {
-            return LogWrite.reset(new Ballot(FIRST.term(), null), FIRST);
+    private static AuthState withUsablePasswords(AuthState auth, List<String> flaws) {
+        var users = new ArrayList<User>();
+        for (var user : auth.users().values()) {
+            var hash = user.passwordHash();
+            if (hash.isEmpty()
+                    || (Passwords.isHash(hash) && !COSTLY_BCRYPT.matcher(hash).matches())) {
+                users.add(user);
+            } else {
+                flaws.add(
+                        "the password hash of user %s is malformed or too costly to check, so the user needs a new password"
+                                .formatted(user.name()));
+                users.add(new User(user.name(), "", user.passwordRevision(), user.roles()));
+            }
         }
-        var members = member.voters.size();
-        var round = bump.revision() % ((BUMP_TERM_MAX - FIRST.term()) / members);
-        var term = FIRST.term() + 1 + round * members + member.voters.headMap(member.id).size();
-        var entry = bump.entry(new EntryId(term, FIRST.index() + 1));
-        return new LogWrite(new Ballot(BUMP_TERM_MAX, null), FIRST, FIRST.index(), List.of(entry));
+        return AuthState.of(auth.isEnabled(), auth.revision(), users, auth.roles().values());
     }
 
-    /// The content of a snapshot with extended leases, and without a history that a bump would
-    /// discard anyway.
+    private void findKeysWithoutLease(KvStore store, List<String> flaws) throws IOException {
+        var known = content.leases().stream().mapToLong(Lease::id).sorted().toArray();
+        var named = new ArrayList<String>();
+        var count = new long[1];
+        store.scan(
+                KeyRange.ALL,
+                keyValue -> {
+                    if (keyValue.lease() != 0
+                            && Arrays.binarySearch(known, keyValue.lease()) < 0
+                            && ++count[0] <= KEYS_NAMED_MAX) {
+                        named.add(keyValue.key().toString());
+                    }
+                    return true;
+                });
+        if (count[0] > 0) {
+            flaws.add(
+                    "the lease of %,d keys is missing, so they expire %d s after the start unless it is renewed: %s%s"
+                            .formatted(
+                                    count[0],
+                                    StoreContent.UNKNOWN_TTL_MILLIS / 1_000,
+                                    String.join(", ", named),
+                                    count[0] > named.size() ? ", …" : ""));
+        }
+    }
+
+    /// With extended leases, and without a history that a bump would discard anyway.
     private record AdjustedContent(
-            StoreContent content, boolean keepsHistory, long leaseGraceMillis)
+            StoreContent content, boolean keepsHistory, long leaseGraceMillis, AuthState auth)
             implements StoreContent {
         @Override
         public long revision() {
@@ -247,11 +278,6 @@ public final class RestoredDirectory {
                                     : lease.withRemaining(
                                             Math.max(lease.remainingMillis(), leaseGraceMillis)))
                     .toList();
-        }
-
-        @Override
-        public AuthState auth() throws IOException {
-            return content.auth();
         }
 
         @Override

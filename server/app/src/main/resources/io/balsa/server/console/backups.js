@@ -8,7 +8,7 @@ import {BackupAge} from './overview.js';
 import {isRoot} from './permissions.js';
 import {count, dateTime, duration, size, t} from './i18n.js';
 
-/** Downloads the store as one file, which `balsa snapshot restore` and etcd's tools read. */
+/** Downloads the store as one file, which `balsa restore` and etcd's tools read. */
 function Snapshot() {
     const [state, set] = useState({});
     const running = useRef(null);
@@ -60,7 +60,7 @@ function Span({verdict}) {
         <${Card} title=${t('Point-in-time restore')} kind="padded">
             <p>${t('The store can be restored as it was at any time in this span.')}</p>
             <div class="timeline"><time>${dateTime(first)}</time><span></span><time>${dateTime(last)}</time></div>
-            <${Commands} balsa=${`restore --from $BALSA_BACKUP_URL --time ${time} --data-dir restored`} />
+            <${Commands} balsa=${`restore $BALSA_BACKUP_URL --time ${time} --data-dir restored`} />
         <//>`;
 }
 

@@ -2,12 +2,13 @@ package io.balsa.cli.backup;
 
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputOption;
 import io.balsa.server.process.BackupKeyFile;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import java.util.concurrent.Callable;
         description =
                 "Prints a key file with which members write and check a backup, but cannot read it.")
 final class BackupKeyCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Mixin private OutputOption output = new OutputOption();
 
     @Parameters(paramLabel = "FILE", description = "The age identity that reads the backup.")
     private Path file = Path.of("");
@@ -27,7 +28,8 @@ final class BackupKeyCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try {
-            spec.commandLine().getOut().println(BackupKeyFile.writerLine(file));
+            var line = BackupKeyFile.writerLine(file);
+            output.print(Json.object().put("key", line), line + "\n");
             return ExitCode.OK;
         } catch (IOException failure) {
             throw CommandLineFailure.failed(String.valueOf(failure.getMessage()), failure);

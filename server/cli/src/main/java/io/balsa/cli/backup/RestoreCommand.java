@@ -1,19 +1,25 @@
 package io.balsa.cli.backup;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.balsa.cli.config.ConfigOptions;
+import io.balsa.cli.snapshot.ChecksumOption;
+import io.balsa.cli.snapshot.FileProgress;
+import io.balsa.cli.snapshot.SnapshotSummary;
 import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.OutputOption;
+import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.service.backup.archive.Archive;
-import io.balsa.server.service.backup.archive.RestoreTarget;
 import io.balsa.server.service.backup.snapshot.Progress;
-import io.balsa.server.service.membership.RevisionBump;
 import io.balsa.server.startup.ClusterRestore;
+import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.server.startup.StartException;
+import io.balsa.server.telemetry.logging.TerminalSafeText;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,34 +27,82 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /// `balsa restore`.
 @Command(
         name = "restore",
         description = {
-            "Creates the first member of a new cluster from a continuous backup.",
+            "Creates a new cluster's first member from a backup, a snapshot or data directories.",
             "Run it with the configuration that the member will use. Then start the member, and",
             "let the others join it with --join."
         })
 public final class RestoreCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
-    @Mixin private BackupSource source = new BackupSource();
+
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "SOURCE",
+            description = {
+                "A continuous backup (s3://BUCKET/PATH, or a directory), a snapshot file of Balsa or",
+                "etcd, or the data directories of stopped members."
+            })
+    private List<String> locations = List.of();
+
+    @Option(
+            names = "--key-file",
+            defaultValue = "${env:BALSA_BACKUP_KEY_FILE}",
+            paramLabel = "FILE",
+            description =
+                    "The age identities of an encrypted backup. Default: BALSA_BACKUP_KEY_FILE.")
+    private @Nullable Path keyFile;
+
     @Mixin private TargetOptions target = new TargetOptions();
+
+    @Option(
+            names = "--partial",
+            description =
+                    "If the source is damaged, restore all that is intact, and list what is not.")
+    private boolean acceptsPartial;
+
+    @Option(
+            names = "--keep-revisions",
+            description = {
+                "Keep the revisions and the history. Use it only if no writes followed the",
+                "snapshot, or before 'balsa migrate': otherwise fencing tokens go back."
+            })
+    private boolean keepsRevisions;
 
     @Option(
             names = "--start-revision",
             paramLabel = "N",
             description = {
-                "The revision at which the new cluster starts. The default is derived from the",
-                "clock, so that it is above every revision that clients have seen."
+                "The revision at which the new cluster starts, without history. The default is",
+                "derived from the clock, so that it is above every revision that clients have seen."
             })
     private @Nullable Long startRevision;
+
+    @Option(
+            names = "--lease-grace",
+            defaultValue = "0s",
+            converter = DurationConverter.class,
+            paramLabel = "DURATION",
+            description = {
+                "Minimum time before restored leases expire without renewal (default: their TTL).",
+                "Use 1h before 'balsa migrate', because their owners switch over later."
+            })
+    private Duration leaseGrace = Duration.ZERO;
+
+    @Mixin private ChecksumOption hashCheck = new ChecksumOption();
 
     @Option(
             names = {"-c", "--config"},
@@ -61,31 +115,28 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (keepsRevisions && startRevision != null) {
+            throw CommandLineFailure.usage("use either --keep-revisions or --start-revision");
+        }
         var config = config();
-        var wanted = target.target();
+        var source =
+                new ClusterRestore.Source(
+                        locations, keyFile, target.target(), hashCheck.checksum());
         var err = spec.commandLine().getErr();
-        var result =
-                source.use(
-                        "restore",
-                        err,
-                        (store, progress) -> restore(store, config, wanted, progress));
-        result.problems().forEach(problem -> err.println("warning: in the backup, " + problem));
-        err.flush();
-        var directory = config.node().dataDirectory();
-        output.print(
-                Json.object()
-                        .put("revision", result.revision())
-                        .put("time", result.time().toString())
-                        .put("data_dir", directory.toString()),
-                ("restored revision %d, of %s, into %s\n"
-                                + "Start this member with the same options, and the others with"
-                                + " --name NAME --join %s.\n")
-                        .formatted(
-                                result.revision(),
-                                result.time(),
-                                directory,
-                                config.node().advertised()));
-        return ExitCode.OK;
+        var progress = new FileProgress(Path.of("the source"));
+        try {
+            var result =
+                    ProgressBar.to(err)
+                            .during(progress::step, () -> restore(source, config, progress));
+            Stream.concat(result.warnings().stream(), result.summary().flaws().stream())
+                    .forEach(line -> err.println("warning: " + TerminalSafeText.of(line)));
+            result.missing().forEach(line -> err.println("missing: " + TerminalSafeText.of(line)));
+            err.flush();
+            output.print(json(result, config), text(result, config));
+            return ExitCode.OK;
+        } catch (IOException failure) {
+            throw SnapshotSummary.failure("cannot restore " + locations.getFirst(), failure);
+        }
     }
 
     private ServerConfig config() {
@@ -97,16 +148,48 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     private ClusterRestore.Result restore(
-            Archive store, ServerConfig config, RestoreTarget wanted, Progress progress)
+            ClusterRestore.Source source, ServerConfig config, Progress progress)
             throws IOException {
-        var bump =
-                startRevision == null
-                        ? RevisionBump.at(Instant.now())
-                        : new RevisionBump(startRevision);
         try {
-            return ClusterRestore.into(config, progress).restore(store, wanted, bump);
+            var wanted =
+                    new RestoredDirectory.Options(
+                            keepsRevisions, startRevision, leaseGrace, acceptsPartial);
+            return ClusterRestore.restore(source, config, wanted, progress);
         } catch (StartException failure) {
             throw CommandLineFailure.failed(String.valueOf(failure.getMessage()), failure);
         }
+    }
+
+    private static ObjectNode json(ClusterRestore.Result result, ServerConfig config) {
+        var json =
+                Json.object()
+                        .put("revision", result.revision())
+                        .put("time", Objects.toString(result.time(), null))
+                        .put("keys", result.summary().keys())
+                        .put("leases", result.summary().leases())
+                        .put("users", result.summary().users())
+                        .put("data_dir", config.node().dataDirectory().toString())
+                        .put("partial", result.isPartial());
+        result.missing().forEach(json.putArray("missing")::add);
+        Stream.concat(result.warnings().stream(), result.summary().flaws().stream())
+                .forEach(json.putArray("warnings")::add);
+        return json;
+    }
+
+    private static String text(ClusterRestore.Result result, ServerConfig config) {
+        return """
+        restored %srevision %d%s into %s: %,d keys, %,d leases, %,d users
+        Next, start this member with 'balsa serve' and the same member options. Then start the others,
+        with empty data directories: balsa serve --name NAME --join %s
+        """
+                .formatted(
+                        result.isPartial() ? "a part of " : "",
+                        result.revision(),
+                        result.time() == null ? "" : ", of " + result.time() + ",",
+                        config.node().dataDirectory(),
+                        result.summary().keys(),
+                        result.summary().leases(),
+                        result.summary().users(),
+                        config.node().advertised());
     }
 }

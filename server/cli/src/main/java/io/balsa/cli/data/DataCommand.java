@@ -27,8 +27,8 @@ import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.file.SnapshotReport;
 import io.balsa.server.config.ServerConfig.LogKind;
 import io.balsa.server.startup.LogDirectories;
+import io.balsa.server.startup.StoppedMembers;
 import io.balsa.server.startup.directory.Subdirectories;
-import io.balsa.server.startup.etcd.EtcdDataDirectory;
 import io.balsa.server.telemetry.logging.TerminalSafeText;
 
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,6 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -64,19 +63,7 @@ public final class DataCommand {
             DataDirectory directory, LogDirectories logs, FileDisk snapshots, FileDisk revisions)
             implements AutoCloseable {
         static Disks open(Path path) throws IOException {
-            return of(DataDirectory.openExisting(root(path)));
-        }
-
-        static Path root(Path path) {
-            var inEtcdLayout = new EtcdDataDirectory(path, null).data();
-            return hasData(inEtcdLayout) ? inEtcdLayout : path;
-        }
-
-        /// Whether it is a data directory, even one that has lost its FORMAT file.
-        static boolean hasData(Path root) {
-            return DataDirectory.exists(root)
-                    || Files.isDirectory(root.resolve(Subdirectories.SNAPSHOTS))
-                    || Files.isDirectory(root.resolve(Subdirectories.REVISIONS));
+            return of(DataDirectory.openExisting(StoppedMembers.root(path)));
         }
 
         static Disks of(DataDirectory directory) throws IOException {

@@ -2,17 +2,14 @@ package io.balsa.cli.data;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.cli.data.DataCommand.Disks;
 import io.balsa.cli.snapshot.FileProgress;
 import io.balsa.cli.snapshot.SnapshotSummary;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.ProgressBar;
-import io.balsa.raft.log.CorruptLogException;
-import io.balsa.raft.log.disk.DataDirectory;
-import io.balsa.server.startup.directory.Subdirectories;
-import io.balsa.server.startup.salvage.Salvage;
+import io.balsa.server.service.backup.snapshot.SnapshotWriter;
+import io.balsa.server.startup.StoppedMembers;
 import io.balsa.server.telemetry.logging.TerminalSafeText;
 
 import picocli.CommandLine.Command;
@@ -72,48 +69,14 @@ final class SalvageCommand implements Callable<Integer> {
     }
 
     private List<String> writeTo(OutputStream out, FileProgress progress) throws IOException {
-        var opened = new ArrayList<Disks>();
-        try {
-            var sources = new ArrayList<Salvage.Source>();
-            for (var path : paths.subList(0, paths.size() - 1)) {
-                var root = Disks.root(path);
-                var cluster = clusterOf(root);
-                var disks =
-                        Disks.hasData(root)
-                                ? Disks.of(DataDirectory.openUnchecked(root))
-                                : Disks.open(root);
-                opened.add(disks);
-                sources.add(
-                        new Salvage.Source(
-                                cluster,
-                                disks.logs().files(disks.kind()),
-                                disks.snapshots(),
-                                disks.revisions(),
-                                disks.directory().disk(Subdirectories.RECOVERY)));
-            }
-            var scratch = requireNonNull(paths.getLast().toAbsolutePath().getParent());
-            return Salvage.write(sources, scratch, out, progress);
-        } finally {
-            for (var disks : opened) {
-                disks.close();
-            }
-        }
-    }
-
-    /// Returns 0, and says so, if the directory no longer tells.
-    private long clusterOf(Path root) throws IOException {
-        try {
-            var owner = DataDirectory.ownerOf(root);
-            if (owner.isPresent()) {
-                return owner.get().cluster();
-            }
-        } catch (CorruptLogException _) {
-            // As if it were missing.
-        }
-        missing.add(
-                ("the cluster ID of %s, whose FORMAT file is missing or damaged: make sure that all"
-                                + " directories are of one cluster, and keep its members stopped")
-                        .formatted(root));
-        return 0;
+        return StoppedMembers.salvage(
+                paths.subList(0, paths.size() - 1),
+                requireNonNull(paths.getLast().toAbsolutePath().getParent()),
+                progress,
+                found -> {
+                    new SnapshotWriter(found.content(), found.cluster(), found.last(), progress)
+                            .writeTo(out);
+                    return found.missing();
+                });
     }
 }

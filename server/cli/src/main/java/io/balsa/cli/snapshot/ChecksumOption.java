@@ -5,7 +5,7 @@ import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import picocli.CommandLine.Option;
 
 /// `--skip-hash-check`, named as in etcdutl.
-final class ChecksumOption {
+public final class ChecksumOption {
     @Option(
             names = "--skip-hash-check",
             description = {
@@ -14,7 +14,10 @@ final class ChecksumOption {
             })
     private boolean isOptional;
 
-    Checksum checksum() {
+    /// For picocli.
+    public ChecksumOption() {}
+
+    public Checksum checksum() {
         return isOptional ? Checksum.OPTIONAL : Checksum.REQUIRED;
     }
 }

@@ -6,12 +6,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "snapshot",
         description = {
-            "Saves a snapshot of all keys to a file, or restores a new cluster from one.",
-            "The format is that of 'etcdctl snapshot save', so etcd snapshots can be restored too."
+            "Saves a snapshot of all keys to a file, which 'balsa restore' reads.",
+            "The format is that of 'etcdctl snapshot save', so etcd can restore it too."
         },
-        subcommands = {
-            SnapshotSaveCommand.class,
-            SnapshotStatusCommand.class,
-            SnapshotRestoreCommand.class
-        })
+        subcommands = {SnapshotSaveCommand.class, SnapshotStatusCommand.class})
 public final class SnapshotCommand {}

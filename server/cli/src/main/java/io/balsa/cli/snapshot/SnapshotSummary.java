@@ -92,7 +92,7 @@ public record SnapshotSummary(long revision, long keys, int leases, long bytes, 
     }
 
     /// A failure that includes the file system's reason.
-    static CommandLineFailure failure(String what, IOException failure) {
+    public static CommandLineFailure failure(String what, IOException failure) {
         var why =
                 switch (failure) {
                     case NoSuchFileException missing -> "no such file: " + missing.getFile();

@@ -12,7 +12,7 @@ import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
-import io.balsa.server.service.membership.RevisionBump;
+import io.balsa.server.service.time.RevisionBump;
 import io.balsa.server.startup.StartException;
 import io.balsa.testkit.TestCluster;
 
@@ -55,8 +55,10 @@ class BackupCommandIT {
         var writerKey =
                 Files.writeString(directory.resolve("writer"), run("backup", "key", key))
                         .toString();
-        var endpoint = backUp(Map.of("backup.url", url, "backup.key_file", writerKey));
-        assertThat(run("status", "-e", endpoint)).contains("The backup restores revision 3, ");
+        var server = backUp(Map.of("backup.url", url, "backup.key_file", writerKey));
+        assertThat(run("status", "-e", TestCluster.endpoint(server)))
+                .contains("The backup restores revision 3, ");
+        server.close();
         assertThat(fail("backup", "verify", "--from", url, "--key-file", writerKey))
                 .contains("only the key for writing");
 
@@ -93,7 +95,7 @@ class BackupCommandIT {
     private void restoreAndJoin(String url, String key) throws Exception {
         var before = RevisionBump.at(Instant.now()).revision();
         var first = settings("one");
-        var command = new ArrayList<>(List.of("restore", "--from", url, "--key-file", key));
+        var command = new ArrayList<>(List.of("restore", url, "--key-file", key));
         first.forEach((name, value) -> command.addAll(List.of("--set", name + "=" + value)));
         assertThat(run(command.toArray(String[]::new))).startsWith("restored revision 3, ");
         start(first);
@@ -172,7 +174,7 @@ class BackupCommandIT {
 
     @Test
     void offersTheCheckpointOfATimelineThatHasLostItsChanges() throws Exception {
-        backUp(Map.of("backup.url", directory.toString()));
+        backUp(Map.of("backup.url", directory.toString())).close();
         var timeline = directory.resolve(directory.toFile().list()[0]);
         Files.move(timeline.resolve("changes"), directory.resolve("lost"));
 
@@ -190,15 +192,16 @@ class BackupCommandIT {
     }
 
     /// Leaves a checkpoint of revision 1, and changes up to revision 3.
-    private String backUp(Map<String, String> destination) throws Exception {
+    private Server backUp(Map<String, String> destination) throws Exception {
         var settings = new HashMap<>(destination);
         settings.put("backup.interval_secs", "1");
-        var endpoint = TestCluster.endpoint(cluster.alone(settings));
+        var server = cluster.alone(settings);
+        var endpoint = TestCluster.endpoint(server);
         awaitBackup(endpoint, 1);
         run("put", "a", "first", "-e", endpoint);
         run("put", "a", "second", "-e", endpoint);
         awaitBackup(endpoint, 3);
-        return endpoint;
+        return server;
     }
 
     private static void awaitBackup(String endpoint, int revision) throws Exception {

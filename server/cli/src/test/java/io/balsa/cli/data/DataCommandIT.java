@@ -233,12 +233,7 @@ class DataCommandIT {
         assertThat(CliRunner.run("data", "salvage", data, file).exitCode()).isZero();
         data = directory.resolve("restored").toString();
         var restored =
-                CliRunner.run(
-                        "snapshot",
-                        "restore",
-                        file,
-                        "--data-dir=" + data,
-                        "--set=cluster.name=new");
+                CliRunner.run("restore", file, "--data-dir=" + data, "--set=cluster.name=new");
         assertThat(restored.exitCode()).as(restored.err()).isZero();
         assertThat(CliRunner.run("data", "verify", data).out())
                 .contains("intact: 1 of 1 finished revision files")
@@ -258,6 +253,20 @@ class DataCommandIT {
     }
 
     @Test
+    void restoresADataDirectoryAndOneThatIsDamagedOnlyOnRequest() throws Exception {
+        var into = "--data-dir=" + directory.resolve("copy");
+        assertThat(CliRunner.run("restore", data, "--data-dir=" + directory.resolve("whole")).out())
+                .startsWith("restored revision ");
+        flipABit(restore(), 10);
+
+        assertThat(CliRunner.run("restore", data, into).err()).contains("lacks", "--partial");
+        var partial = CliRunner.run("restore", data, into, "--partial");
+
+        assertThat(partial.out()).startsWith("restored a part of revision ");
+        assertThat(partial.err()).contains("missing: the value of key \"color\"");
+    }
+
+    @Test
     void salvagesAValueThatIsLostAsLost() throws Exception {
         flipABit(restore(), 10);
         var file = directory.resolve("b.db").toString();
@@ -266,8 +275,7 @@ class DataCommandIT {
 
         assertThat(saved.err()).contains("missing: the value of key \"color\"");
         data = directory.resolve("salvaged").toString();
-        assertThat(CliRunner.run("snapshot", "restore", file, "--data-dir=" + data).exitCode())
-                .isZero();
+        assertThat(CliRunner.run("restore", file, "--data-dir=" + data).exitCode()).isZero();
         var server = start("segmented");
         var address = TestCluster.endpoint(server);
         TestCluster.await(() -> TestCluster.leads(server));

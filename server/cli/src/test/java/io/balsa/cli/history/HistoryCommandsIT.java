@@ -109,10 +109,11 @@ class HistoryCommandsIT {
     void revertsToATimeAlsoAfterARestart() throws Exception {
         does("put a good");
         var member = Endpoint.parse(endpoint);
-        TestCluster.await(() ->
-                client.admin().revisionTimes(member).stream()
-                        .anyMatch(mark ->
-                                mark.revision() == 2 && mark.until().isBefore(Instant.now())));
+        TestCluster.await(() -> {
+            var asked = Instant.now(); // A provisional mark ends later.
+            return client.admin().revisionTimes(member).stream()
+                    .anyMatch(mark -> mark.revision() == 2 && mark.until().isBefore(asked));
+        });
         var then = Instant.now();
         does("put a bad");
         server.close();

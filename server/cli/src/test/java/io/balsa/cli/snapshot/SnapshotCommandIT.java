@@ -6,13 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.StoreContent;
+import io.balsa.kv.store.auth.AuthState;
+import io.balsa.kv.store.auth.User;
+import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyValue;
 import io.balsa.raft.core.EntryId;
+import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
-import io.balsa.server.service.membership.RevisionBump;
+import io.balsa.server.service.time.RevisionBump;
 import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;
@@ -26,9 +33,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 
 class SnapshotCommandIT {
     @RegisterExtension final TestCluster cluster = new TestCluster();
@@ -36,7 +44,7 @@ class SnapshotCommandIT {
     @TempDir private Path directory;
 
     @Test
-    void restoresThreeMembersFromAnotherClustersSnapshot() throws Exception {
+    void restoresAMemberFromAnotherClustersSnapshot() throws Exception {
         var old = TestCluster.endpoint(cluster.alone());
         run("put", "a", "1", "-e", old);
         run("put", "a", "2", "-e", old);
@@ -46,40 +54,80 @@ class SnapshotCommandIT {
         run("put", "a", "later", "-e", old);
 
         var before = RevisionBump.at(Instant.now()).revision();
-        var members = new ArrayList<Server>();
-        for (var settings : three(FreePorts.choose(3))) {
-            var command = new ArrayList<>(List.of("snapshot", "restore", file));
-            settings.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
-            assertThat(run(command.toArray(String[]::new))).startsWith("restored revision 3 into ");
-            members.add(cluster.keep(Server.start(ConfigReader.withoutFile(settings))));
-        }
+        var settings =
+                Map.of(
+                        "node.name",
+                        "one",
+                        "node.listen_addr",
+                        "127.0.0.1:" + FreePorts.choose(1).getFirst(),
+                        "node.data_dir",
+                        directory.resolve("one").toString(),
+                        "http.listen_addr",
+                        "127.0.0.1:0");
+        var command = new ArrayList<>(List.of("restore", file));
+        settings.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
+        assertThat(run(command.toArray(String[]::new)))
+                .startsWith("restored revision 3 into ")
+                .contains("1 keys, 0 leases, 0 users", "--join 127.0.0.1:");
 
-        var restored = TestCluster.endpoints(members);
+        var restored =
+                TestCluster.endpoint(
+                        cluster.keep(Server.start(ConfigReader.withoutFile(settings))));
         assertThat(run("get", "a", "-e", restored)).contains("2");
         run("put", "b", "3", "-e", restored);
         assertThat(CliRunner.run("get", "a", "--revision", "" + before, "-e", restored).err())
                 .contains("compacted");
     }
 
-    private List<Map<String, String>> three(List<Integer> ports) {
-        var all = new ArrayList<Map<String, String>>();
-        for (var id = 1; id <= 3; id++) {
-            var peers = new ArrayList<String>();
-            for (var peer = 1; peer <= 3; peer++) {
-                if (peer != id) {
-                    peers.add("%d=127.0.0.1:%d".formatted(peer, ports.get(peer - 1)));
-                }
-            }
-            var settings = new HashMap<String, String>();
-            settings.put("node.node_id", "" + id);
-            settings.put("node.listen_addr", "127.0.0.1:" + ports.get(id - 1));
-            settings.put("node.data_dir", directory.resolve("" + id).toString());
-            settings.put("http.listen_addr", "127.0.0.1:0");
-            settings.put("cluster.name", "restored");
-            settings.put("cluster.peers", String.join(",", peers));
-            all.add(settings);
+    @Test
+    void namesAKeyWithoutItsLeaseAndAPasswordHashThatDemandsGigabytes() throws Exception {
+        var hash = "$argon2id$v=19$m=4000000,t=2,p=1$" + "A".repeat(22) + "$" + "A".repeat(43);
+        var auth = AuthState.of(false, 2, List.of(new User("ann", hash, 2, Set.of())), List.of());
+        var orphan = KeyValue.created(Bytes.of("orphan"), Bytes.EMPTY, 2, 0, 7);
+        var file = save(new Content(orphan, auth));
+
+        assertThat(restoreError(file, "--keep-revisions"))
+                .contains("user ann", "\"orphan\"", "--partial");
+
+        var partial =
+                CliRunner.run(
+                        "restore",
+                        "" + file,
+                        "--partial",
+                        "--data-dir=" + directory.resolve("restored"));
+        assertThat(partial.out())
+                .contains("restored a part of revision 2", "1 keys, 1 leases, 1 users");
+        assertThat(partial.err()).contains("user ann", "\"orphan\"");
+    }
+
+    private record Content(KeyValue only, AuthState auth) implements StoreContent {
+        @Override
+        public long revision() {
+            return only.modRevision();
         }
-        return all;
+
+        @Override
+        public long compactedRevision() {
+            return revision();
+        }
+
+        @Override
+        public List<Lease> leases() {
+            return List.of();
+        }
+
+        @Override
+        public void keyValues(Consumer<KeyValue> consumer) {
+            consumer.accept(only);
+        }
+
+        @Override
+        public void keyValuesAt(long revision, Consumer<KeyValue> consumer) {
+            consumer.accept(only);
+        }
+
+        @Override
+        public void changes(Consumer<KeyValue> consumer) {}
     }
 
     @Test
@@ -93,7 +141,7 @@ class SnapshotCommandIT {
         var again = CliRunner.run("snapshot", "save", file, "-e", old);
         assertThat(again.err()).contains("exists: choose another name");
         assertThat(again.exitCode()).isEqualTo(ExitCode.USAGE);
-        var into = CliRunner.run("snapshot", "restore", file, "--data-dir", full.toString());
+        var into = CliRunner.run("restore", file, "--data-dir", full.toString());
         assertThat(into.err()).contains("is not empty");
         var missing = CliRunner.run("snapshot", "status", directory.resolve("no").toString());
         assertThat(missing.err()).contains("no such file: ");
@@ -112,7 +160,7 @@ class SnapshotCommandIT {
         assertThat(restoreError(raw, "--keep-revisions")).contains("--skip-hash-check");
         run("snapshot", "status", "" + raw, "--skip-hash-check");
         var data = "--data-dir=" + directory.resolve("restored");
-        run("snapshot", "restore", "" + raw, data, "--skip-hash-check");
+        run("restore", "" + raw, data, "--skip-hash-check");
     }
 
     @Test
@@ -142,10 +190,12 @@ class SnapshotCommandIT {
     }
 
     private Path saveEmptyStore() throws Exception {
+        return save(new KvStore().content());
+    }
+
+    private Path save(StoreContent content) throws Exception {
         var file = directory.resolve("saved");
-        var writer =
-                new SnapshotWriter(
-                        new KvStore().content(), 17, new EntryId(1, 1), Progress.IGNORED);
+        var writer = new SnapshotWriter(content, 17, new EntryId(1, 1), Progress.IGNORED);
         try (var out = Files.newOutputStream(file)) {
             writer.writeTo(out);
         }
@@ -154,9 +204,9 @@ class SnapshotCommandIT {
 
     private String restoreError(Path file, String option) {
         var data = directory.resolve("restored");
-        var outcome = CliRunner.run("snapshot", "restore", "" + file, "--data-dir=" + data, option);
+        var outcome = CliRunner.run("restore", "" + file, "--data-dir=" + data, option);
         assertThat(outcome.exitCode()).isNotZero();
-        assertThat(data).doesNotExist();
+        assertThat(DataDirectory.exists(data)).isFalse();
         return outcome.err();
     }
 

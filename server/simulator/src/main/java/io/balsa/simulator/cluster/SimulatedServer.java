@@ -66,7 +66,6 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -315,11 +314,6 @@ public final class SimulatedServer implements FaultTarget {
         }
 
         @Override
-        public Instant now() {
-            return host.timeOfDay();
-        }
-
-        @Override
         public long nanoTime() {
             return process.nanoTime();
         }
@@ -352,7 +346,7 @@ public final class SimulatedServer implements FaultTarget {
         return MemberStores.open(storage.log(), storage.snapshots(), true);
     }
 
-    /// Fills its empty disk, as `balsa snapshot restore` does.
+    /// Fills its empty disk, as `balsa restore` does.
     ///
     /// @param voters the peer addresses of the new cluster's members
     public void restore(RestoredDirectory backup, SortedMap<MemberId, String> voters)

@@ -174,6 +174,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     private long authDigest;
     private int version = FIRST_VERSION;
     private Bytes backupState = Bytes.EMPTY;
+    private volatile boolean needsBump;
     private volatile RevisionTimes times = RevisionTimes.NONE;
 
     // Of the last command, and the revision before the first command of that term.
@@ -251,6 +252,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                 switch (wanted) {
                     case Execute execute -> execute(sessionOwner(principal), execute);
                     case Compact(var revision) -> compact(revision);
+                    case Command.RequireBump _ -> requireBump();
                     case BumpRevision(var revision) -> bump(revision);
                     case Replay replay -> replay(replay, id.index());
                     case SetQuota(var member, var quota) -> setQuota(member, quota);
@@ -302,6 +304,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                             : null;
             case Compact _,
                     BumpRevision _,
+                    Command.RequireBump _,
                     RecordBackup _,
                     Command.MarkTime _,
                     GrantLease _,
@@ -410,9 +413,17 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         return new CompactResult(revision());
     }
 
-    private KvResult bump(long revision) {
-        store.skipTo(Math.max(revision, revision() + 1));
+    private KvResult requireBump() {
+        needsBump = true;
         backupState = Bytes.EMPTY;
+        return new SettingResult(revision());
+    }
+
+    private KvResult bump(long revision) {
+        if (needsBump) {
+            store.skipTo(Math.max(revision, revision() + 1));
+            needsBump = false;
+        }
         return new CompactResult(revision());
     }
 
@@ -532,6 +543,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                 store.historySizes(),
                 version,
                 space.rejectsPuts(),
+                needsBump,
                 backupState,
                 times,
                 space.quotas(),
@@ -558,6 +570,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         var header =
                 StateRestoration.restore(in, store, supportedVersion, last -> setAuth(last.auth()));
         version = header.clusterVersion();
+        needsBump = header.needsBump();
         backupState = header.backupState();
         times = header.times();
         space.setQuotas(header.quotas());
@@ -579,7 +592,8 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                 store.freeze(), files, files.lost().lastRevision(), store.leases().all(), auth);
     }
 
-    /// Fills an empty store with `content`.
+    /// Fills an empty store with `content`. A lease that keys have, but `content` lacks, is granted
+    /// for [StoreContent#UNKNOWN_TTL_MILLIS].
     public void restore(StoreContent content) throws IOException {
         if (revision() != FIRST_REVISION) {
             throw new IllegalStateException("the store is not empty");
@@ -595,7 +609,8 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                     content.keyValues(consumer);
                     content.changes(consumer);
                 },
-                content.leases());
+                content.leases(),
+                StoreContent.UNKNOWN_TTL_MILLIS);
         space.compareWithQuota();
     }
 
@@ -609,7 +624,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         written =
                 StateHash.mix(written, version)
                         + members.digest()
-                        + StateHash.of(backupState, 0)
+                        + StateHash.of(backupState, needsBump ? 1 : 0)
                         + times.digest()
                         + files.lost().digest();
         return new StateDigest(DIGEST_FORMAT, StateHash.mix(written, sessions.digest()));
@@ -776,6 +791,11 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     /// at [#FIRST_VERSION] and is raised by [Command.RaiseVersion].
     public int version() {
         return version;
+    }
+
+    /// Whether a [Command.RequireBump] awaits its bump. Thread-safe.
+    public boolean needsBump() {
+        return needsBump;
     }
 
     /// What the continuous backup has recorded about itself; opaque to the store. It is empty at

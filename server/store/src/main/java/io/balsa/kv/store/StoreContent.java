@@ -13,6 +13,9 @@ import java.util.function.Consumer;
 ///
 /// It does not include client sessions.
 public interface StoreContent {
+    /// For a lease of which only the id is known.
+    long UNKNOWN_TTL_MILLIS = 60_000;
+
     /// The revision of the latest write.
     long revision();
 

@@ -16,11 +16,11 @@ class BackupStateTest {
     private final LoggedStore store = new LoggedStore();
 
     @Test
-    void aBumpOfTheRevisionClearsIt() {
+    void aRestoreOrAForcedClusterClearsIt() {
         store.apply(CommandFormat.encode(new Command.RecordBackup(STATE)));
         assertThat(store.store.backupState()).isEqualTo(STATE);
 
-        store.apply(CommandFormat.encode(new Command.BumpRevision(100)));
+        store.apply(CommandFormat.encode(new Command.RequireBump()));
 
         assertThat(store.store.backupState()).isEqualTo(Bytes.EMPTY);
     }

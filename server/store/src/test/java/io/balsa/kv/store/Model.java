@@ -111,11 +111,8 @@ final class Model {
         return switch (command) {
             case Execute execute -> run(execute.operation());
             case Compact(var at) -> compact(at);
-            case Command.BumpRevision(var at) -> {
-                revision = Math.max(at, revision + 1);
-                yield compact(revision);
-            }
-            case Command.Replay _ -> throw new IllegalArgumentException("see ReplayTest");
+            case Command.RequireBump _, Command.BumpRevision _, Command.Replay _ ->
+                    throw new IllegalArgumentException("see RevisionBumpTest and ReplayTest");
             case SetQuota _,
                     Command.ChangeMember _,
                     RejectPuts _,

@@ -9,8 +9,6 @@ import io.balsa.client.recipes.HeldLock;
 import io.balsa.kv.store.StoreContent;
 import io.balsa.server.VirtualMembers;
 import io.balsa.server.service.backup.snapshot.Progress;
-import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
-import io.balsa.server.service.membership.RevisionBump;
 import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
@@ -91,8 +89,7 @@ class RecipesAfterARestoreTest {
     private void restore(StoreContent backup, boolean isBumped) throws Exception {
         members.cluster().decommission(member);
         member = members.add(VirtualMembers.settings(1, 1, Map.of()));
-        var bump = isBumped ? RevisionBump.at(member.host().timeOfDay()) : null;
-        var options = new RestoredDirectory.Options(bump, Duration.ZERO, Checksum.REQUIRED);
+        var options = new RestoredDirectory.Options(!isBumped, null, Duration.ZERO, false);
         member.restore(
                 new RestoredDirectory(backup, options, Progress.IGNORED),
                 new TreeMap<>(Map.of(member.id(), SimulatedCluster.peerAddress(1))));

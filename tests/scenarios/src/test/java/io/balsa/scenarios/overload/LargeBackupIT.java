@@ -3,9 +3,11 @@ package io.balsa.scenarios.overload;
 import static com.google.protobuf.ByteString.copyFromUtf8;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.scenarios.Cluster;
 import io.balsa.scenarios.MemberCommand;
+import io.balsa.scenarios.Polling;
 import io.balsa.scenarios.ShellCommand;
 import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.KVGrpc;
@@ -13,6 +15,7 @@ import io.balsa.wire.etcd.KVGrpc.KVBlockingStub;
 import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.SnapshotRequest;
+import io.balsa.wire.etcd.TxnRequest;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,17 +62,56 @@ class LargeBackupIT {
         assertThat(run(launcher, "snapshot", "status", "" + file))
                 .contains("revision %d, %,d keys".formatted(revision, KEYS));
         var restored = cluster.directory().resolve("restored");
-        run(
-                launcher,
-                "snapshot",
-                "restore",
-                "" + file,
-                "--data-dir=" + restored,
-                "--set=cluster.name=new");
+        run(launcher, "restore", "" + file, "--data-dir=" + restored, "--set=cluster.name=new");
         assertThat(run(launcher, "data", "verify", "" + restored)).contains("The data is intact.");
         var again = cluster.directory().resolve("again.db");
         assertThat(run(launcher, "data", "salvage", "" + restored, "" + again))
                 .contains("%,d keys".formatted(KEYS));
+    }
+
+    /// Small keys make a restore from a backup remember the most.
+    @Test
+    @Timeout(15 * 60)
+    void aFullStoreIsRestoredWithTheSmallestHeap() throws Exception {
+        var launcher = MemberCommand.installLauncher(cluster.directory(), "-Xmx90m");
+        var backups = cluster.directory().resolve("backups").toString();
+        cluster.start(
+                1,
+                it ->
+                        it.useCommand(launcher)
+                                .set("backup.url", backups)
+                                .set("backup.interval_secs", 1));
+        var member = cluster.awaitLeader();
+        var kv = KVGrpc.newBlockingStub(cluster.connect(member));
+        var keys = new long[1];
+        assertThatThrownBy(
+                        () -> {
+                            while (keys[0] < Integer.MAX_VALUE) {
+                                var txn = TxnRequest.newBuilder();
+                                for (var i = 0; i < 128; i++) {
+                                    txn.addSuccessBuilder()
+                                            .getRequestPutBuilder()
+                                            .setKey(copyFromUtf8("" + (keys[0] + i)));
+                                }
+                                var _ = kv.txn(txn.build());
+                                keys[0] += 128;
+                            }
+                        })
+                .hasMessageContaining("database space exceeded");
+        var expected = "%,d keys".formatted(keys[0]);
+        var revision =
+                "(?s).*\\nbackup_revision(\\{[^}]*})? %d.0\\n.*".formatted(1 + keys[0] / 128);
+        Polling.untilTrue(
+                "the backup has all keys",
+                () -> member.http().get("/metrics").body().matches(revision));
+        var file = cluster.directory().resolve("saved.db").toString();
+        run(launcher, "snapshot", "save", file, "-e", member.clientAddress());
+        assertThat(member.terminate()).isZero();
+
+        for (var source : List.of(backups, file, member.dataDirectory().toString())) {
+            var into = Files.createTempDirectory(cluster.directory(), "restored");
+            assertThat(run(launcher, "restore", source, "--data-dir=" + into)).contains(expected);
+        }
     }
 
     private static String run(List<String> launcher, String... arguments) throws IOException {

@@ -79,9 +79,11 @@ final class Replica {
     }
 
     private static Command compaction(long revision, SplittableRandom random) {
-        return random.nextInt(6) == 0
-                ? new Command.BumpRevision(revision + (1L << random.nextInt(44)))
-                : new Command.Compact(revision - random.nextInt(10));
+        return switch (random.nextInt(7)) {
+            case 0 -> new Command.RequireBump();
+            case 1, 2 -> new Command.BumpRevision(revision + (1L << random.nextInt(44)));
+            default -> new Command.Compact(revision - random.nextInt(10));
+        };
     }
 
     private static Operation write(SplittableRandom random) {

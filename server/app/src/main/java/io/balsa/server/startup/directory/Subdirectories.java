@@ -10,6 +10,9 @@ public final class Subdirectories {
     public static final String REVISIONS = "revisions";
     public static final String RECOVERY = "recovery";
 
+    /// Where the data directory is below etcd's `--data-dir`.
+    public static final String IN_ETCD_LAYOUT = "member/balsa";
+
     /// The link to the log's parent, if that is [elsewhere][LogLocation].
     static final String LOG_LINK = "wal";
 

@@ -8,9 +8,9 @@ import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.codec.Sha256;
-import io.balsa.server.service.membership.RevisionBump;
 import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.server.startup.StartException;
+import io.balsa.server.startup.directory.Subdirectories;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,7 +21,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -54,10 +53,10 @@ public final class EtcdDataDirectory {
         this.importing = root.resolve("member/balsa.importing");
     }
 
-    /// The member's data directory: `root` itself if `balsa serve` or `balsa snapshot restore` has
-    /// made it one.
+    /// The member's data directory: `root` itself if `balsa serve` or `balsa restore` has made it
+    /// one.
     public Path data() {
-        return DataDirectory.exists(root) ? root : root.resolve("member/balsa");
+        return DataDirectory.exists(root) ? root : root.resolve(Subdirectories.IN_ETCD_LAYOUT);
     }
 
     /// Checks, without changing anything, that the directory holds no data that would be ignored.
@@ -159,26 +158,26 @@ public final class EtcdDataDirectory {
                             restore.members().idOf(restore.name()),
                             voters,
                             snapshot.cluster());
+            // No operator is there to decide, and etcd would start.
             var options =
-                    new RestoredDirectory.Options(bump(snapshot), Duration.ZERO, Checksum.OPTIONAL);
+                    new RestoredDirectory.Options(isMigration(snapshot), null, Duration.ZERO, true);
             new RestoredDirectory(snapshot, options, Progress.IGNORED)
-                    .create(importing, member, config);
+                    .create(importing, member, config)
+                    .flaws()
+                    .forEach(flaw -> log().warn("in the snapshot, {}", flaw));
         }
     }
 
     /// etcdutl bumps by a fixed amount or not at all, so two restores would use the same revisions.
-    /// Only a plain snapshot of etcd keeps its revisions and its history: that is a migration.
-    private static @Nullable RevisionBump bump(SnapshotFile snapshot) {
-        if (snapshot.cluster() == 0 && !snapshot.isBumped()) {
-            return null;
+    /// Only a plain snapshot of etcd keeps its revisions and its history.
+    private static boolean isMigration(SnapshotFile snapshot) {
+        var isPlain = snapshot.cluster() == 0 && !snapshot.isBumped();
+        if (!isPlain) {
+            log().info(
+                            "unlike etcd, revisions continue by the clock and the history is dropped, so"
+                                    + " that no revision is used twice");
         }
-        var byClock = RevisionBump.at(Instant.now()).revision();
-        var revision = Math.max(byClock, snapshot.revision() + 1);
-        log().info(
-                        "unlike etcd, revisions continue at about {} and the history is dropped, so"
-                                + " that no revision is used twice",
-                        revision);
-        return new RevisionBump(revision);
+        return isPlain;
     }
 
     /// etcd's id depends only on the token and the members, which a runbook usually keeps. This one

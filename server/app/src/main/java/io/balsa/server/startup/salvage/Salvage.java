@@ -31,7 +31,6 @@ import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.service.backup.snapshot.Progress;
-import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 import io.balsa.server.service.lifecycle.RecoveryFiles;
 
 import org.jspecify.annotations.Nullable;
@@ -75,14 +74,25 @@ public final class Salvage {
         this.store = store;
     }
 
-    /// Writes the data in the format of `balsa snapshot save`. The revision files are read in
-    /// place, and not changed. Returns what is missing, as sentences.
+    /// What was saved.
+    ///
+    /// @param cluster 0 if it is not known
+    /// @param missing as sentences
+    public record Result(StoreContent content, long cluster, EntryId last, List<String> missing) {}
+
+    /// Uses a [Result], which is readable only during the call.
+    @FunctionalInterface
+    public interface Reader<T, X extends Exception> {
+        T read(Result result) throws IOException, X;
+    }
+
+    /// Passes the data to `reader`. The revision files are read in place, and not changed.
     ///
     /// @param scratch a directory for the revisions that are repaired, or only in the log
     /// @throws IOException if there is no data, or it is of different clusters or histories
-    public static List<String> write(
-            List<Source> sources, Path scratch, OutputStream out, Progress progress)
-            throws IOException {
+    public static <T, X extends Exception> T read(
+            List<Source> sources, Path scratch, Progress progress, Reader<T, X> reader)
+            throws IOException, X {
         var cluster =
                 sources.stream()
                         .mapToLong(Source::cluster)
@@ -116,9 +126,12 @@ public final class Salvage {
                 salvage.store.upkeep().setLost(unreadable);
             }
             salvage.listLostKeys();
-            new SnapshotWriter(salvage.store.content(), cluster, salvage.last, progress)
-                    .writeTo(out);
-            return List.copyOf(salvage.missing);
+            return reader.read(
+                    new Result(
+                            salvage.store.content(),
+                            cluster,
+                            salvage.last,
+                            List.copyOf(salvage.missing)));
         } catch (UncheckedIOException failure) {
             throw failure.getCause();
         }
@@ -308,6 +321,7 @@ public final class Salvage {
     /// again.
     private void skipTo(long revision) {
         if (revision > store.revision()) {
+            var _ = store.apply(last, CommandFormat.encode(new Command.RequireBump()));
             var _ = store.apply(last, CommandFormat.encode(new Command.BumpRevision(revision)));
         }
     }

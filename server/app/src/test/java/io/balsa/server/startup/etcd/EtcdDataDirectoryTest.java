@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.StoreOptions;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.FileDisk;
-import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.service.backup.snapshot.Progress;
@@ -87,8 +87,15 @@ class EtcdDataDirectoryTest {
             throws Exception {
         restore(RESTORED, root.resolve("member/wal"), sourceCluster);
 
-        try (var log = SegmentedLog.open(FileDisk.open(start(null).resolve("log")), 1 << 20)) {
-            assertThat(log.recovery().log().lastIndex()).isEqualTo(isBumped ? 2 : 1);
+        var data = start(null);
+
+        try (var snapshots = DiskSnapshots.open(FileDisk.open(data.resolve("snapshots")));
+                var snapshot = requireNonNull(snapshots.open());
+                var store =
+                        new KvStore(
+                                FileDisk.open(data.resolve("revisions")), StoreOptions.DEFAULT)) {
+            store.restore(snapshot.stream());
+            assertThat(store.needsBump()).isEqualTo(isBumped);
         }
     }
 

@@ -126,7 +126,10 @@ public final class ContinuousBackup {
         var current = term;
         if (current == null || !current.poll()) {
             var latest = parts.store.state().term();
-            current = parts.leads(latest) ? new TermBackup(parts, latest, () -> settings) : null;
+            current =
+                    parts.leads(latest) && parts.store.hasCaughtUp()
+                            ? new TermBackup(parts, latest, () -> settings)
+                            : null;
             term = current != null && current.poll() ? current : null;
         }
     }

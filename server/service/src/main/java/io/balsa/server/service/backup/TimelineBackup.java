@@ -19,6 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -182,6 +183,19 @@ final class TimelineBackup {
             var needed = schedule.all(Kind.VALUES).stream().map(Item::name).toList();
             new BackupExpiry(new Timeline(timeline.store(), Keyring.NONE, name()), log)
                     .deleteBefore(cutoffMillis, now, all, needed);
+            deleteNoticesBefore(Math.min(cutoffMillis, now - ALARM_PERIOD.toMillis()));
+        }
+    }
+
+    private void deleteNoticesBefore(long millis) throws IOException {
+        try {
+            for (var notice : check.notices()) {
+                if (notice.millis() < millis) {
+                    timeline.delete(notice);
+                }
+            }
+        } catch (AccessDeniedException locked) {
+            LOG.debug("a notice stays", locked);
         }
     }
 

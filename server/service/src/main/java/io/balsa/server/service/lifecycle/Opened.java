@@ -22,7 +22,6 @@ import io.balsa.server.service.lifecycle.Supervisor.Machine;
 import io.balsa.server.service.lifecycle.Supervisor.Storage;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.membership.ForcedMembership;
-import io.balsa.server.service.membership.RevisionBump;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -197,7 +196,7 @@ final class Opened {
         var cluster = intent.successorOf(self.cluster());
         files.addPredecessor(self.cluster());
         machine.moveTo(cluster);
-        forced.write(self.member(), intent.address().toString(), RevisionBump.at(machine.now()));
+        forced.write(self.member(), intent.address().toString());
         files.forgetCommitted();
         files.setMilestones(List.of());
         files.setSuperseded("");

@@ -46,7 +46,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -139,8 +138,6 @@ public final class Supervisor {
 
         /// Shuts the member down if it runs, and releases the directory and the ports.
         CompletableFuture<?> stop();
-
-        Instant now();
     }
 
     /// The content of an open data directory.

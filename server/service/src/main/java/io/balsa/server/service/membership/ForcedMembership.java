@@ -1,5 +1,7 @@
 package io.balsa.server.service.membership;
 
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command;
 import io.balsa.raft.core.Ballot;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.LogSlice;
@@ -28,7 +30,7 @@ import java.util.TreeSet;
 /// whole log: a member cannot tell which of its last entries were committed, and keeping them loses
 /// no acknowledged write that it has. Raft cannot protect this history from the old members, so the
 /// caller must first give the member a cluster id that they reject. Clients may have seen writes
-/// that this member lacks, so a [RevisionBump] follows.
+/// that this member lacks, so a bump of the revision is required.
 public final class ForcedMembership {
     private final LogStore log;
     private final Membership previous;
@@ -91,7 +93,7 @@ public final class ForcedMembership {
     /// Writes the new membership. The log must be opened again before the member starts.
     ///
     /// @param address the member's peer address, if the previous membership lacks it
-    public void write(MemberId self, String address, RevisionBump bump) throws IOException {
+    public void write(MemberId self, String address) throws IOException {
         var retired = previous.members();
         retired.addAll(previous.retired());
         retired.remove(self);
@@ -112,6 +114,11 @@ public final class ForcedMembership {
                         new Ballot(term, self),
                         isLogObsolete ? last : null,
                         last.index(),
-                        List.of(entry, bump.entry(new EntryId(term, last.index() + 2)))));
+                        List.of(
+                                entry,
+                                new Entry(
+                                        new EntryId(term, last.index() + 2),
+                                        Entry.Kind.COMMAND,
+                                        CommandFormat.encode(new Command.RequireBump())))));
     }
 }

@@ -6,6 +6,7 @@ import io.balsa.raft.node.RaftState;
 import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// Tracks whether this member has caught up with its cluster since startup, and lets requests wait
@@ -15,8 +16,9 @@ import java.util.function.Supplier;
 /// tell which of them are committed. A member that is joining, was wiped or has discarded corrupt
 /// data replays the cluster's history from the beginning. Either way it passes through
 /// long-obsolete states, such as the one before authentication was enabled. No client may be served
-/// from those.
+/// from those, nor from a restored state before its revision has been bumped.
 final class CatchUp {
+    private final BooleanSupplier needsBump;
     private final Supplier<CompletableFuture<?>> linearizableRead;
 
     /// The last index of the log when that was first known to be complete; 0 until then.
@@ -28,8 +30,11 @@ final class CatchUp {
     private boolean isReading;
     private @Nullable CompletableFuture<@Nullable Void> next;
 
-    CatchUp(RaftState atStart, Supplier<CompletableFuture<?>> linearizableRead) {
-
+    CatchUp(
+            RaftState atStart,
+            BooleanSupplier needsBump,
+            Supplier<CompletableFuture<?>> linearizableRead) {
+        this.needsBump = needsBump;
         this.linearizableRead = linearizableRead;
         noteCompleteLog(atStart);
     }
@@ -41,7 +46,10 @@ final class CatchUp {
             var now = state.get();
             noteCompleteLog(now);
             var needed = requiredIndex;
-            if (now.logTrust() == LogTrust.PROVEN && needed > 0 && now.appliedIndex() >= needed) {
+            if (now.logTrust() == LogTrust.PROVEN
+                    && needed > 0
+                    && now.appliedIndex() >= needed
+                    && !needsBump.getAsBoolean()) {
                 wasCurrent = true;
             }
         }

@@ -2,6 +2,7 @@ package io.balsa.server.service.store;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.auth.AuthState;
@@ -51,6 +52,7 @@ import java.util.SortedSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -68,6 +70,8 @@ import java.util.function.Supplier;
 /// A value that is not cached is read on one of the caller's workers, under a [Pin]. The pin of a
 /// large result passes to the [StoreResult].
 public final class ReplicatedStore {
+    private static final long BUMP_POLL_NANOS = MILLISECONDS.toNanos(50);
+
     /// Each command is encoded for one proposal, so its memory need not be copied.
     /// [RetryingRequest] waits for a leader, within the client's deadline.
     private static final RequestOptions ONCE = RequestOptions.DEFAULT.failingFast();
@@ -95,10 +99,7 @@ public final class ReplicatedStore {
         this.store = store;
         this.deadlines = deadlines;
         this.options = options;
-        this.catchUp =
-                new CatchUp(
-                        node.state(),
-                        () -> queryAsCluster(KvStore::revision, Consistency.LINEARIZABLE));
+        this.catchUp = new CatchUp(node.state(), store::needsBump, this::readAfterBump);
     }
 
     // ---- For clients ----
@@ -433,10 +434,28 @@ public final class ReplicatedStore {
         return catchUp.await();
     }
 
+    private CompletableFuture<Boolean> readAfterBump() {
+        Executor later = task -> deadlines.later(task, BUMP_POLL_NANOS);
+        return queryAsCluster(KvStore::needsBump, Consistency.LINEARIZABLE)
+                .thenCompose(needsBump ->
+                        needsBump
+                                ? completedFuture(true)
+                                        .thenComposeAsync(_ -> readAfterBump(), later)
+                                : completedFuture(true));
+    }
+
     /// Checks once whether a linearizable read can be served now.
     public CompletableFuture<Void> confirm(Duration timeout) {
-        return readOnce(KvStore::revision, Consistency.LINEARIZABLE, ONCE.withTimeout(timeout))
-                .thenRun(catchUp::onCurrent);
+        return readOnce(KvStore::needsBump, Consistency.LINEARIZABLE, ONCE.withTimeout(timeout))
+                .thenAccept(needsBump -> {
+                    if (needsBump) {
+                        throw new CompletionException(
+                                RequestFailure.rejected(
+                                        FailureCategory.NO_LEADER,
+                                        "the restored cluster has not chosen its first revision yet"));
+                    }
+                    catchUp.onCurrent();
+                });
     }
 
     /// An upper bound of the heap that the replicated state takes.

@@ -1,9 +1,4 @@
-package io.balsa.server.service.membership;
-
-import io.balsa.kv.store.codec.CommandFormat;
-import io.balsa.kv.store.command.Command.BumpRevision;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.log.Entry;
+package io.balsa.server.service.time;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -22,10 +17,5 @@ public record RevisionBump(long revision) {
     /// The bump for a cluster that starts at this time.
     public static RevisionBump at(Instant now) {
         return new RevisionBump(Math.max(1, Duration.between(EPOCH, now).dividedBy(TICK)));
-    }
-
-    /// The log entry that must precede the cluster's first write.
-    public Entry entry(EntryId id) {
-        return new Entry(id, Entry.Kind.COMMAND, CommandFormat.encode(new BumpRevision(revision)));
     }
 }

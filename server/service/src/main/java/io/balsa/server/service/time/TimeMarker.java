@@ -11,12 +11,13 @@ import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 
 /// On the leader, writes a mark of the [ClusterClock] into the log whenever there are new
 /// revisions. While the clock is in doubt it writes none, so the next mark has a longer interval.
-/// Thread-safe.
+/// The first leader after a restore also proposes the [RevisionBump]. Thread-safe.
 public final class TimeMarker {
     /// The precision of the times of recent revisions.
     private static final long PERIOD_MILLIS = 250;
@@ -99,11 +100,20 @@ public final class TimeMarker {
             }
         } else if (!isBusy && state.term() != ledTerm) {
             begin(state.term());
+        } else if (!isBusy && replica.needsBump()) {
+            bump(time);
         } else if (!isBusy && isMarked) {
             quietMillis = before;
         } else if (!isBusy && time.isCertain()) {
             var mark = new Command.MarkTime(mark(times, revision, time.millis()));
             await(store.executeInTerm(mark, ledTerm));
+        }
+    }
+
+    private void bump(ClusterClock.Reading time) {
+        if (time.isCertain()) {
+            var revision = RevisionBump.at(Instant.ofEpochMilli(time.millis())).revision();
+            await(store.executeInTerm(new Command.BumpRevision(revision), ledTerm));
         }
     }
 

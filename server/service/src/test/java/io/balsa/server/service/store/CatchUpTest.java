@@ -28,7 +28,7 @@ class CatchUpTest {
 
     @Test
     void aRestartedMemberMustApplyTheLogThatItStartedWith() {
-        var catchUp = new CatchUp(state(PROVEN, 3, 10), CompletableFuture::new);
+        var catchUp = new CatchUp(state(PROVEN, 3, 10), () -> false, CompletableFuture::new);
 
         assertThat(catchUp.isDone(() -> state(PROVEN, 9, 12))).isFalse();
         assertThat(catchUp.isDone(() -> state(PROVEN, 10, 14))).isTrue();
@@ -37,7 +37,7 @@ class CatchUpTest {
     /// A follower can have all committed entries before it learns that they are committed.
     @Test
     void aWipedMemberMustApplyItsWholeLogOnceThatIsProven() {
-        var catchUp = new CatchUp(state(UNPROVEN, 0, 0), CompletableFuture::new);
+        var catchUp = new CatchUp(state(UNPROVEN, 0, 0), () -> false, CompletableFuture::new);
 
         assertThat(catchUp.isDone(() -> state(UNPROVEN, 4, 4))).isFalse();
         assertThat(catchUp.isDone(() -> state(PROVEN, 4, 10))).isFalse();

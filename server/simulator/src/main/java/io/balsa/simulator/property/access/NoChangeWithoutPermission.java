@@ -75,6 +75,7 @@ public final class NoChangeWithoutPermission implements Property {
                     Command.SetQuota _,
                     Command.ChangeMember _,
                     Command.BumpRevision _,
+                    Command.RequireBump _,
                     Command.RecordBackup _,
                     Command.MarkTime _,
                     Command.DeclareLost _,

@@ -6,8 +6,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.kv.store.StoreContent;
 import io.balsa.raft.core.MemberId;
 import io.balsa.server.service.backup.snapshot.Progress;
-import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
-import io.balsa.server.service.membership.RevisionBump;
 import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.server.startup.StartException;
 import io.balsa.simulator.cluster.Hardware;
@@ -63,8 +61,7 @@ final class RestoredCluster implements AutoCloseable {
         }
         for (var member : cluster.members()) {
             world.runFor(random.nextLong(PAUSE_NANOS_MAX));
-            var bump = isBumped ? RevisionBump.at(member.host().timeOfDay()) : null;
-            var options = new RestoredDirectory.Options(bump, LEASE_GRACE, Checksum.REQUIRED);
+            var options = new RestoredDirectory.Options(!isBumped, null, LEASE_GRACE, false);
             member.restore(new RestoredDirectory(backup, options, Progress.IGNORED), voters);
             member.start();
         }

@@ -128,6 +128,7 @@ public final class CommandFormat {
     static final int REPLAY = 22;
     static final int DECLARE_LOST = 23;
     static final int MARK_TIME = 24;
+    static final int REQUIRE_BUMP = 25;
     static final int WITH_SESSION = 0x80;
     static final int WITH_TRACE = 0x40;
     static final int WITH_LIMITS = 0x20;
@@ -208,6 +209,7 @@ public final class CommandFormat {
     private static void writeBody(CommandWriter writer, Command command) {
         switch (command) {
             case Compact(var revision) -> writeNumber(writer, COMPACT, revision);
+            case Command.RequireBump _ -> writer.octet(REQUIRE_BUMP);
             case BumpRevision(var revision) -> writeNumber(writer, BUMP_REVISION, revision);
             case Replay replay -> writeReplay(writer, replay);
             case SetQuota(var member, var quota) -> writeQuota(writer, member, quota);

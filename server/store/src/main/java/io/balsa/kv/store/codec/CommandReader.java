@@ -90,7 +90,7 @@ public final class CommandReader {
     }
 
     private Command command(int kind) throws MalformedCommandException {
-        if (kind >= CommandFormat.COMPACT && kind <= CommandFormat.MARK_TIME) {
+        if (kind >= CommandFormat.COMPACT && kind <= CommandFormat.REQUIRE_BUMP) {
             return withoutSession(kind);
         }
         var sessionSerial = (kind & CommandFormat.WITH_SESSION) == 0 ? null : sessionSerial();
@@ -105,6 +105,7 @@ public final class CommandReader {
     private Command withoutSession(int kind) throws MalformedCommandException {
         return switch (kind) {
             case CommandFormat.COMPACT -> new Compact(number());
+            case CommandFormat.REQUIRE_BUMP -> new Command.RequireBump();
             case CommandFormat.BUMP_REVISION -> bumpRevision();
             case CommandFormat.REPLAY -> replay();
             case CommandFormat.GRANT_LEASE -> new GrantLease(lease(), positive());

@@ -66,6 +66,7 @@ public record Authorization(AuthState state, LeaseKeys leases) {
                     SetQuota _,
                     ChangeMember _,
                     BumpRevision _,
+                    Command.RequireBump _,
                     RecordBackup _,
                     Command.MarkTime _,
                     Command.DeclareLost _,

@@ -29,8 +29,12 @@ public sealed interface Command {
     /// Discards the history before `revision`, which becomes the oldest readable revision.
     record Compact(long revision) implements Command {}
 
-    /// Skips to `revision`, or to the next one if that is later, and discards all history. Only a
-    /// restore or a forced cluster puts it into the log.
+    /// Notes that clients may have seen later revisions, after a restore or in a forced cluster. No
+    /// member serves them until a [BumpRevision] has followed.
+    record RequireBump() implements Command {}
+
+    /// Skips to `revision`, or to the next one if that is later, and discards all history. It does
+    /// nothing unless a bump is required, so it is idempotent.
     record BumpRevision(long revision) implements Command {
         /// Leaves so much headroom that a store never overflows, and its backups can be restored.
         public static final long REVISION_MAX = 1L << 61;

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -400,7 +401,9 @@ public final class MvccStore implements LeaseCommands.Keys {
     ///
     /// @param keyValues in revision order: those at the compacted revision, and then the result of
     ///   each later change
-    public void load(Revisions revisions, Source keyValues, List<Lease> stored) throws IOException {
+    /// @param ttlMillis of each lease that keys have, but `stored` lacks
+    public void load(Revisions revisions, Source keyValues, List<Lease> stored, long ttlMillis)
+            throws IOException {
         var lost = new ArrayList<ValueAddress.Range>();
         try {
             keyValues.forEach(keyValue -> {
@@ -417,7 +420,18 @@ public final class MvccStore implements LeaseCommands.Keys {
         }
         files.skipTo(revisions.last());
         files.sync();
-        finish(revisions, stored);
+        var all = new TreeMap<Long, Lease>();
+        stored.forEach(lease -> all.put(lease.id(), lease));
+        latest.scan(
+                KeyRange.ALL,
+                keyValue -> {
+                    if (keyValue.lease() != 0) {
+                        all.computeIfAbsent(
+                                keyValue.lease(), id -> new Lease(id, ttlMillis, ttlMillis, 1));
+                    }
+                    return true;
+                });
+        finish(revisions, List.copyOf(all.values()));
     }
 
     /// Only a key at the compacted revision can be lost, so it has no earlier version.

@@ -23,6 +23,7 @@ public record StateHeader(
         List<HistorySize.Bucket> historySizes,
         int clusterVersion,
         boolean rejectsPuts,
+        boolean needsBump,
         Bytes backupState,
         RevisionTimes times,
         SortedMap<MemberId, Quota> quotas,

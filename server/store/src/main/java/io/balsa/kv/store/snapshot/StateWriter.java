@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 ///
 ///     header = version u32, revision u64, compactedRevision u64, changesFrom u64
 ///              history sizes u32, each: lastEnd u64, bytes u64, indexBytes u64
-///              clusterVersion u32, flags u8 (1: rejects puts), the state of the backup
+///              clusterVersion u32, flags u8 (1: rejects puts, 2: needs a bump), backupState
 ///              time marks u32, each: revision u64, afterMillis u64, untilMillis u64
 ///              quotas u32, each: member u64, bytes u64, indexBytes u64, isDiskFull u8
 ///              members u32, each: member u64, name, client URLs u32, each: URL
@@ -55,6 +55,7 @@ import java.util.function.Consumer;
 final class StateWriter {
     static final int VERSION = 12;
     static final int REJECTS_PUTS = 1;
+    static final int NEEDS_BUMP = 2;
 
     /// The first byte of a delta.
     static final int DELTA = 'D';
@@ -99,7 +100,8 @@ final class StateWriter {
             data.writeLong(bucket.indexBytes());
         }
         data.writeInt(header.clusterVersion());
-        data.writeByte(header.rejectsPuts() ? REJECTS_PUTS : 0);
+        data.writeByte(
+                (header.rejectsPuts() ? REJECTS_PUTS : 0) | (header.needsBump() ? NEEDS_BUMP : 0));
         write(data, header.backupState());
         data.writeInt(header.times().marks().size());
         for (var mark : header.times().marks()) {

@@ -160,6 +160,26 @@ class ContinuousBackupTest {
         assertThatThrownBy(() -> restore(expired)).hasMessageContaining("the backup begins at");
     }
 
+    @Test
+    void whatMayNotBeDeletedStaysRestorableAndExpiresLater() throws IOException {
+        var server = members.alone(Map.of("backup.url", "backups", "backup.retention_secs", "10"));
+        var uploaded = new HashMap<String, Instant>();
+        objects.listen((name, _) -> uploaded.put(name, now()));
+        objects.lock(
+                name -> uploaded.getOrDefault(name, Instant.MIN).isAfter(now().minusSeconds(60)));
+        for (var i = 0; i < 150; i++) {
+            put(server, "k", "v" + i);
+            advanceSeconds(1);
+        }
+
+        var span = objects.archive("").reader().spans().getFirst();
+
+        assertThat(span.first().time()).isBetween(now().minusSeconds(90), now().minusSeconds(50));
+        assertThat(span.interruption()).isNull();
+        assertRestores(new Revision(span.first().revision()), span.first().revision());
+        assertThat(status(server).age().toSeconds()).isLessThan(6);
+    }
+
     /// The upload of a checkpoint has timed out, and takes effect after its objects have expired.
     @Test
     void offersNoCheckpointThatArrivesAfterItsExpiry() throws IOException {

@@ -9,8 +9,6 @@ import com.google.protobuf.ByteString;
 import io.balsa.raft.core.MemberId;
 import io.balsa.server.VirtualMembers;
 import io.balsa.server.service.backup.snapshot.Progress;
-import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
-import io.balsa.server.service.membership.RevisionBump;
 import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
@@ -194,8 +192,7 @@ final class Deployment {
         crash();
         first.wipe();
         first.disk().powerOn();
-        var bump = RevisionBump.at(first.host().timeOfDay());
-        var options = new RestoredDirectory.Options(bump, Duration.ZERO, Checksum.REQUIRED);
+        var options = RestoredDirectory.Options.DEFAULT;
         var content = members.cluster().ledger().store().content();
         first.restore(
                 new RestoredDirectory(content, options, Progress.IGNORED), voters, predecessor);

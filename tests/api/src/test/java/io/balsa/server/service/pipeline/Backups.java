@@ -34,10 +34,10 @@ final class Backups {
     static SimulatedServer restore(VirtualMembers members, byte[] backup) throws Exception {
         var member = members.add(VirtualMembers.settings(1, 1, Map.of("cluster.name", "restored")));
         var voters = new TreeMap<>(Map.of(member.id(), SimulatedCluster.peerAddress(1)));
-        var options = new RestoredDirectory.Options(null, Duration.ZERO, Checksum.REQUIRED);
+        var options = new RestoredDirectory.Options(true, null, Duration.ZERO, false);
         var file = new SimulatedDisk(new SplittableRandom(0)).create("backup", backup.length);
         file.write(0, ByteBuffer.wrap(backup));
-        try (var snapshot = SnapshotFile.open(file, (_, _) -> {}, options.checksum())) {
+        try (var snapshot = SnapshotFile.open(file, (_, _) -> {}, Checksum.REQUIRED)) {
             member.restore(new RestoredDirectory(snapshot, options, (_, _) -> {}), voters);
         }
         member.start();

@@ -83,7 +83,7 @@ final class ApplyMetrics implements CommandListener {
     private static String operation(Command command) {
         return switch (command) {
             case Command.Execute execute -> execute.operation().getClass().getSimpleName();
-            case Command.Compact _, Command.BumpRevision _ -> "Compaction";
+            case Command.Compact _, Command.BumpRevision _, Command.RequireBump _ -> "Compaction";
             case Command.Replay _ -> "Txn";
             case Command.GrantLease _ -> "LeaseGrant";
             case Command.RevokeLease _ -> "LeaseRevoke";

@@ -102,7 +102,9 @@ public final class BackupReader {
     private @Nullable String interruption(ObjectName last) {
         var later = branch.changesAfter(last);
         if (later.isEmpty()) {
-            return requireNonNull(branch.last()).number() > last.number()
+            // Expiry never deletes all change objects.
+            return branch.changes().isEmpty()
+                            || requireNonNull(branch.last()).number() > last.number()
                     ? "the changes after revision %d are missing".formatted(last.revision())
                     : null;
         }
@@ -209,7 +211,9 @@ public final class BackupReader {
         var last = branch.last();
         return switch (target) {
             case RestoreTarget.Latest _ ->
-                    last == null ? null : new Goal(last.revision(), last.number(), null);
+                    last == null || (branch.changes().isEmpty() && !acceptsPartial)
+                            ? null
+                            : new Goal(last.revision(), last.number(), null);
             case RestoreTarget.Revision(var revision) -> new Goal(revision, Goal.ANY, null);
             case RestoreTarget.Time(var time) -> goalAt(time, acceptsPartial);
         };

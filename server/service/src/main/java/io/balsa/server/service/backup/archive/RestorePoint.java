@@ -35,9 +35,6 @@ import java.util.function.Consumer;
 /// hashes of those keys stay in memory. [#keyValues] then streams the checkpoint's values and the
 /// surviving changes, so no value is held for longer than its object.
 public final class RestorePoint implements StoreContent {
-    /// For a lease that was granted and ended between two uploads.
-    private static final long UNKNOWN_TTL_MILLIS = 60_000;
-
     private static final int PREFETCHED_OBJECTS = 2;
 
     private final Timeline timeline;
@@ -221,6 +218,7 @@ public final class RestorePoint implements StoreContent {
         if (!auths.containsKey(authRevision)) {
             lack("changes of the users and roles", timeline.path(Kind.CHANGES, last));
         }
+        // A lease may be granted and end between two uploads.
         for (var change : changed.values()) {
             if (change.lease != 0) {
                 leases.putIfAbsent(change.lease, UNKNOWN_TTL_MILLIS);

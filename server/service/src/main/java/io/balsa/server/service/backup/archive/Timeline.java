@@ -154,6 +154,10 @@ public record Timeline(ObjectStore store, Keyring keys, String name) {
         store.put(path(Kind.CHANGES, notice.name()), new byte[0]);
     }
 
+    public void delete(Notice notice) throws IOException {
+        store.delete(List.of(path(Kind.CHANGES, notice.name())));
+    }
+
     /// Downloads and verifies an object or, failing that, a replacement. Decrypts nothing.
     ///
     /// @throws DamagedObjectException if none is intact

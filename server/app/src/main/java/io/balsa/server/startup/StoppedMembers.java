@@ -1,0 +1,88 @@
+package io.balsa.server.startup;
+
+import io.balsa.raft.log.CorruptLogException;
+import io.balsa.raft.log.disk.DataDirectory;
+import io.balsa.raft.log.segment.SegmentedLog;
+import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.server.config.ServerConfig.LogKind;
+import io.balsa.server.service.backup.snapshot.Progress;
+import io.balsa.server.startup.directory.Subdirectories;
+import io.balsa.server.startup.salvage.Salvage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The data directories of members that do not run, however damaged.
+public final class StoppedMembers {
+    private StoppedMembers() {}
+
+    /// The data directory in `path`, which may have etcd's layout.
+    public static Path root(Path path) {
+        var inEtcdLayout = path.resolve(Subdirectories.IN_ETCD_LAYOUT);
+        return !DataDirectory.exists(path) && hasData(inEtcdLayout) ? inEtcdLayout : path;
+    }
+
+    /// Whether it is a data directory, even one that has lost its FORMAT file.
+    static boolean hasData(Path root) {
+        return DataDirectory.exists(root)
+                || Files.isDirectory(root.resolve(Subdirectories.SNAPSHOTS))
+                || Files.isDirectory(root.resolve(Subdirectories.REVISIONS));
+    }
+
+    /// Opens them for [Salvage#read].
+    public static <T, X extends Exception> T salvage(
+            List<Path> paths, Path scratch, Progress progress, Salvage.Reader<T, X> reader)
+            throws IOException, X {
+        var unknown = new ArrayList<String>();
+        try (var opened = new OpenResources()) {
+            var sources = new ArrayList<Salvage.Source>();
+            for (var path : paths) {
+                var root = root(path);
+                var cluster = clusterOf(root, unknown);
+                var directory =
+                        opened.add(
+                                hasData(root)
+                                        ? DataDirectory.openUnchecked(root)
+                                        : DataDirectory.openExisting(root));
+                var logs = new LogDirectories(directory, SegmentedLog.SEGMENT_BYTES);
+                sources.add(
+                        new Salvage.Source(
+                                cluster,
+                                logs.files(logs.present(LogKind.SEGMENTED)),
+                                directory.disk(Subdirectories.SNAPSHOTS),
+                                directory.disk(Subdirectories.REVISIONS),
+                                directory.disk(Subdirectories.RECOVERY)));
+            }
+            return Salvage.<T, X>read(
+                    sources,
+                    scratch,
+                    progress,
+                    found -> {
+                        unknown.addAll(found.missing());
+                        return reader.read(
+                                new Salvage.Result(
+                                        found.content(), found.cluster(), found.last(), unknown));
+                    });
+        }
+    }
+
+    /// Returns 0, and says so, if the directory no longer tells.
+    private static long clusterOf(Path root, List<String> missing) throws IOException {
+        try {
+            var owner = DataDirectory.ownerOf(root);
+            if (owner.isPresent()) {
+                return owner.get().cluster();
+            }
+        } catch (CorruptLogException _) {
+            // As if it were missing.
+        }
+        missing.add(
+                ("the cluster ID of %s, whose FORMAT file is missing or damaged: make sure that all"
+                                + " directories are of one cluster, and keep its members stopped")
+                        .formatted(root));
+        return 0;
+    }
+}
