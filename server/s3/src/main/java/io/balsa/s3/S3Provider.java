@@ -108,7 +108,8 @@ public final class S3Provider implements ObjectStore.Provider {
                 var parts = parameter.split("=", 2);
                 if (parts.length < 2 || parts[1].isEmpty() || !PARAMETERS.contains(parts[0])) {
                     throw new IOException(
-                            "the URL's parameters may be endpoint=URL, region=NAME, ca_file=FILE and path_style=true|false");
+                            "the URL's parameters may be endpoint=URL, region=NAME,"
+                                    + " ca_file=FILE and path_style=true|false");
                 }
                 parameters.put(parts[0], parts[1]);
             }

@@ -141,7 +141,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                             "server/s3",
                             "io.balsa.s3..",
                             List.of("server/service"),
-                            with("software.amazon.awssdk..")),
+                            with("software.amazon.awssdk..", "javax.net.ssl..")),
                     module(
                             "server/app",
                             "io.balsa.server..",

@@ -146,13 +146,16 @@ public final class ClusterRestore {
         } else if (path != null && (isFile || isData)) {
             if (!(source.target instanceof RestoreTarget.Latest)) {
                 throw new IOException(
-                        "it has only one state: only a continuous backup is restored to a time or a revision");
+                        "it has only one state: only a continuous backup is restored"
+                                + " to a time or a revision");
             }
             return isFile ? fromSnapshot(path, source.checksum) : fromDirectories(source);
         } else if (path != null && Files.isDirectory(path.resolve("member/snap"))) {
             throw new IOException(
-                    "it is a data directory of etcd, whose database may lack the latest writes. Restore the file of"
-                            + " 'etcdctl snapshot save' or, if etcd cannot be started, member/snap/db with --skip-hash-check");
+                    "it is a data directory of etcd, whose database may lack the"
+                            + " latest writes. Restore the file of"
+                            + " 'etcdctl snapshot save' or, if etcd cannot be started,"
+                            + " member/snap/db with --skip-hash-check");
         }
         return fromBackup(source);
     }
@@ -177,7 +180,8 @@ public final class ClusterRestore {
                 found -> {
                     if (!found.missing().isEmpty() && !options.acceptsPartial()) {
                         throw new IOException(
-                                "it lacks %s. Add the directories of other members, or restore the rest with --partial"
+                                ("it lacks %s. Add the directories of other members,"
+                                                + " or restore the rest with --partial")
                                         .formatted(String.join("; ", found.missing())));
                     }
                     var revision = found.content().revision();
@@ -189,7 +193,8 @@ public final class ClusterRestore {
     private Result fromBackup(Source source) throws StartException, IOException {
         if (options.keepsRevisions()) {
             throw new IOException(
-                    "a continuous backup has no history, and may lack the last writes: remove --keep-revisions");
+                    "a continuous backup has no history, and may lack the last"
+                            + " writes: remove --keep-revisions");
         }
         try (var archive =
                 BackupStores.open(
@@ -222,7 +227,8 @@ public final class ClusterRestore {
             throws StartException, IOException {
         if (predecessor == first.cluster()) {
             throw new StartException(
-                    "the data is of a cluster with this same id, whose members must never connect to restored ones: change or remove cluster.id",
+                    "the data is of a cluster with this same id, whose members must"
+                            + " never connect to restored ones: change or remove cluster.id",
                     null);
         } else if (!options.keepsRevisions()) {
             var byClock = RevisionBump.at(Instant.now()).revision();

@@ -217,7 +217,8 @@ public final class RestoredDirectory {
                 users.add(user);
             } else {
                 flaws.add(
-                        "the password hash of user %s is malformed or too costly to check, so the user needs a new password"
+                        ("the password hash of user %s is malformed or too costly to"
+                                        + " check, so the user needs a new password")
                                 .formatted(user.name()));
                 users.add(new User(user.name(), "", user.passwordRevision(), user.roles()));
             }
@@ -241,7 +242,8 @@ public final class RestoredDirectory {
                 });
         if (count[0] > 0) {
             flaws.add(
-                    "the lease of %,d keys is missing, so they expire %d s after the start unless it is renewed: %s%s"
+                    ("the lease of %,d keys is missing, so they expire %d s after the"
+                                    + " start unless it is renewed: %s%s")
                             .formatted(
                                     count[0],
                                     StoreContent.UNKNOWN_TTL_MILLIS / 1_000,

@@ -18,7 +18,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "key",
         description =
-                "Prints a key file with which members write and check a backup, but cannot read it.")
+                "Prints a key file with which members write and check a backup, but"
+                        + " cannot read it.")
 final class BackupKeyCommand implements Callable<Integer> {
     @Mixin private OutputOption output = new OutputOption();
 

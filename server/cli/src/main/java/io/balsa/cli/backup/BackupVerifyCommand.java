@@ -85,8 +85,11 @@ final class BackupVerifyCommand implements Callable<Integer> {
                                         ? "as the cluster recorded it"
                                         : "but the cluster recorded none for this revision",
                                 summary.isAuthenticated
-                                        ? "It is authenticated. Only the running cluster can tell whether later objects were deleted."
-                                        : "It is not authenticated, because the backup has no key."));
+                                        ? "It is authenticated. Only the running"
+                                                + " cluster can tell whether later objects"
+                                                + " were deleted."
+                                        : "It is not authenticated, because the backup"
+                                                + " has no key."));
         return ExitCode.OK;
     }
 

@@ -53,7 +53,8 @@ public final class RestoreCommand implements Callable<Integer> {
             arity = "1..*",
             paramLabel = "SOURCE",
             description = {
-                "A continuous backup (s3://BUCKET/PATH, or a directory), a snapshot file of Balsa or",
+                "A continuous backup (s3://BUCKET/PATH, or a directory), a snapshot"
+                        + " file of Balsa or",
                 "etcd, or the data directories of stopped members."
             })
     private List<String> locations = List.of();
@@ -179,8 +180,8 @@ public final class RestoreCommand implements Callable<Integer> {
     private static String text(ClusterRestore.Result result, ServerConfig config) {
         return """
         restored %srevision %d%s into %s: %,d keys, %,d leases, %,d users
-        Next, start this member with 'balsa serve' and the same member options. Then start the others,
-        with empty data directories: balsa serve --name NAME --join %s
+        Next, start this member with 'balsa serve' and the same member options. Then start the
+        others, with empty data directories: balsa serve --name NAME --join %s
         """
                 .formatted(
                         result.isPartial() ? "a part of " : "",

@@ -92,7 +92,8 @@ record HealthSummary(ClusterHealth health) {
         health.backup()
                 .ifPresent(backup ->
                         text.append(
-                                "The backup restores revision %d, of %d s ago. It was verified since %s, in timeline %s.\n"
+                                ("The backup restores revision %d, of %d s ago. It"
+                                                + " was verified since %s, in timeline %s.\n")
                                         .formatted(
                                                 backup.revision(),
                                                 backup.age().toSeconds(),

@@ -8,8 +8,8 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.PointInTime;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.client.admin.TimeMark;
-import io.balsa.kv.store.mvcc.RevisionTimes;
-import io.balsa.kv.store.mvcc.RevisionTimes.Mark;
+import io.balsa.kv.store.command.RevisionTimes;
+import io.balsa.kv.store.command.RevisionTimes.Mark;
 
 import java.time.Duration;
 import java.time.Instant;

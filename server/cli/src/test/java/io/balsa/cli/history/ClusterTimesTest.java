@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.time.Instant.ofEpochSecond;
 
-import io.balsa.kv.store.mvcc.RevisionTimes;
-import io.balsa.kv.store.mvcc.RevisionTimes.Mark;
+import io.balsa.kv.store.command.RevisionTimes;
+import io.balsa.kv.store.command.RevisionTimes.Mark;
 
 import org.junit.jupiter.api.Test;
 

@@ -6,9 +6,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command;
-import io.balsa.kv.store.mvcc.RevisionTimes;
-import io.balsa.kv.store.mvcc.RevisionTimes.Mark;
-import io.balsa.kv.store.mvcc.RevisionTimes.Moment;
+import io.balsa.kv.store.command.RevisionTimes;
+import io.balsa.kv.store.command.RevisionTimes.Mark;
+import io.balsa.kv.store.command.RevisionTimes.Moment;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -76,7 +76,8 @@ class BackupBugsTest {
                         "an object counts as checked without being read",
                         "backup/BackupCheck",
                         new Change(
-                                "timeline.open(item.kind(), item.name()).envelope().getSerializedSize()",
+                                "timeline.open(item.kind(),"
+                                        + " item.name()).envelope().getSerializedSize()",
                                 "timeline.store().list(\"\").size()")),
                 RestorePointsEqualTheStore.class);
     }

@@ -2,7 +2,7 @@ package io.balsa.server.api.keys;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.balsa.kv.store.mvcc.RevisionTimes.Mark;
+import io.balsa.kv.store.command.RevisionTimes.Mark;
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.net.http.BadRequest;
 import io.balsa.server.net.http.HttpRequest;

@@ -174,7 +174,8 @@ public final class EtcdDataDirectory {
         var isPlain = snapshot.cluster() == 0 && !snapshot.isBumped();
         if (!isPlain) {
             log().info(
-                            "unlike etcd, revisions continue by the clock and the history is dropped, so"
+                            "unlike etcd, revisions continue by the clock and the"
+                                    + " history is dropped, so"
                                     + " that no revision is used twice");
         }
         return isPlain;

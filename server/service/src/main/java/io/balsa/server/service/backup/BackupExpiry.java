@@ -1,6 +1,6 @@
 package io.balsa.server.service.backup;
 
-import io.balsa.kv.store.mvcc.RevisionTimes;
+import io.balsa.kv.store.command.RevisionTimes;
 import io.balsa.server.service.backup.archive.DamagedObjectException;
 import io.balsa.server.service.backup.archive.ObjectName;
 import io.balsa.server.service.backup.archive.Timeline;

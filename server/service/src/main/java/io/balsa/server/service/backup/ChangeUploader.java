@@ -1,9 +1,9 @@
 package io.balsa.server.service.backup;
 
+import io.balsa.kv.store.command.RevisionTimes;
 import io.balsa.kv.store.files.ChangeRecords;
 import io.balsa.kv.store.model.StateHash;
 import io.balsa.kv.store.model.ValueAddress;
-import io.balsa.kv.store.mvcc.RevisionTimes;
 import io.balsa.server.service.backup.BackupLog.View;
 import io.balsa.server.service.backup.ContinuousBackup.Parts;
 import io.balsa.server.service.backup.archive.Decoded;
@@ -49,7 +49,7 @@ final class ChangeUploader {
     /// Is told of each object that has been uploaded.
     @FunctionalInterface
     interface Listener {
-        /// @param millis a Unix time before the upload
+        /// The object was intact at this Unix time, or later.
         void onUploaded(Sealed object, long millis);
     }
 
@@ -107,7 +107,8 @@ final class ChangeUploader {
         var isGap = cursor.position().equals(previous.end()) && !previous.end().equals(view.end());
         if (isGap && previous.number() > 0) {
             LOG.info(
-                    "the backup continues with a checkpoint, because revision {} is compacted or unreadable",
+                    "the backup continues with a checkpoint, because revision {} is"
+                            + " compacted or unreadable",
                     previous.revision() + 1);
         }
         var end = isGap ? view.end() : cursor.position();

@@ -125,7 +125,7 @@ final class TermBackup {
             recordWhetherBehind();
             otherFailures.onSuccess();
         } catch (IOException | RuntimeException failure) {
-            if (parts.leads(term) && isCurrent) {
+            if (parts.leads(term) && (isCurrent || !(failure instanceof IOException))) {
                 otherFailures.onFailure(failure, parts.nanos());
             }
         } finally {

@@ -4,9 +4,9 @@ import static java.util.Comparator.comparing;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.joining;
 
+import io.balsa.kv.store.command.RevisionTimes;
 import io.balsa.kv.store.model.NoSpaceCause;
 import io.balsa.kv.store.model.Quota;
-import io.balsa.kv.store.mvcc.RevisionTimes;
 import io.balsa.raft.core.LogTrust;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipStatus;
@@ -284,7 +284,8 @@ final class HealthAssessment {
                     Kind.BACKUP_FORKED,
                     null,
                     backups.getFork(),
-                    "Give copies of the cluster another backup.url, or none. A restore of this cluster must name the timeline %s.%s"
+                    ("Give copies of the cluster another backup.url, or none. A"
+                                    + " restore of this cluster must name the timeline %s.%s")
                             .formatted(backups.getTimeline(), end));
         }
         if (!backups.getDamage().isEmpty()) {
@@ -292,7 +293,8 @@ final class HealthAssessment {
                     Kind.BACKUP_DAMAGED,
                     null,
                     "in the backup, " + backups.getDamage(),
-                    "Find out what changes or deletes objects at backup.url, such as a lifecycle rule."
+                    "Find out what changes or deletes objects at backup.url, such as"
+                            + " a lifecycle rule."
                             + end);
         }
         if (backups.getAgeSeconds() > backups.getIntervalSeconds() + BACKUP_GRACE_SECONDS) {

@@ -452,7 +452,8 @@ public final class ReplicatedStore {
                         throw new CompletionException(
                                 RequestFailure.rejected(
                                         FailureCategory.NO_LEADER,
-                                        "the restored cluster has not chosen its first revision yet"));
+                                        "the restored cluster has not chosen its"
+                                                + " first revision yet"));
                     }
                     catchUp.onCurrent();
                 });

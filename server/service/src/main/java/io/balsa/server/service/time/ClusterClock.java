@@ -3,7 +3,7 @@ package io.balsa.server.service.time;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.kv.store.mvcc.RevisionTimes;
+import io.balsa.kv.store.command.RevisionTimes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +46,8 @@ public final class ClusterClock {
         List<Long> clockMillis();
     }
 
+    /// The time at one instant.
+    ///
     /// @param millis in Unix time. In doubt, it continues from the last certain reading
     public record Reading(long millis, boolean isCertain) {}
 

@@ -4,8 +4,8 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.command.Command;
-import io.balsa.kv.store.mvcc.RevisionTimes;
-import io.balsa.kv.store.mvcc.RevisionTimes.Mark;
+import io.balsa.kv.store.command.RevisionTimes;
+import io.balsa.kv.store.command.RevisionTimes.Mark;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;

@@ -23,6 +23,7 @@ import io.balsa.kv.store.command.Command.Replay;
 import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.command.Command.SetPeerUrls;
 import io.balsa.kv.store.command.Command.SetQuota;
+import io.balsa.kv.store.command.RevisionTimes;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.Compare.OfNumber;
@@ -42,7 +43,6 @@ import io.balsa.kv.store.model.RangeQuery.Span;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.WorkLimits;
-import io.balsa.kv.store.mvcc.RevisionTimes;
 import io.balsa.raft.core.MemberId;
 
 import java.nio.ByteBuffer;

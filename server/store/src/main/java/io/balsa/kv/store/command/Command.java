@@ -10,7 +10,6 @@ import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.WorkLimits;
-import io.balsa.kv.store.mvcc.RevisionTimes;
 import io.balsa.raft.core.MemberId;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,7 @@
 package io.balsa.kv.store.snapshot;
 
 import io.balsa.kv.store.auth.AuthState;
+import io.balsa.kv.store.command.RevisionTimes;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.LostChanges;
@@ -8,7 +9,6 @@ import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.mvcc.HistorySize;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
-import io.balsa.kv.store.mvcc.RevisionTimes;
 import io.balsa.kv.store.session.Sessions;
 import io.balsa.raft.core.MemberId;
 

@@ -1,6 +1,7 @@
 package io.balsa.kv.store.snapshot;
 
 import io.balsa.kv.store.auth.AuthStateFormat;
+import io.balsa.kv.store.command.RevisionTimes;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.LostChanges;
@@ -14,7 +15,6 @@ import io.balsa.kv.store.model.VersionFormat;
 import io.balsa.kv.store.mvcc.HistorySize;
 import io.balsa.kv.store.mvcc.KeyVersion;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
-import io.balsa.kv.store.mvcc.RevisionTimes;
 import io.balsa.kv.store.session.SessionState;
 import io.balsa.kv.store.session.Sessions;
 import io.balsa.raft.core.MemberId;

@@ -58,7 +58,16 @@ class HistoryTest {
         while (history.sweep()) {}
         var last = compacted;
         all.removeIf(old -> old.end() <= last);
-        assertThat(history.now().countMax(KeyRange.ALL)).isEqualTo(all.size());
+        var kept = new int[1];
+        for (var key = 0; key < keys; key++) {
+            history.now()
+                    .scanBack(
+                            Bytes.of("%04d".formatted(key)),
+                            Long.MAX_VALUE,
+                            (_, _) -> ++kept[0] > 0);
+        }
+        assertThat(kept[0]).isEqualTo(all.size());
+        assertThat(history.now().countMax(KeyRange.ALL)).isGreaterThanOrEqualTo(kept[0]);
         history.compact(12_000);
         while (history.sweep()) {}
         assertThat(history.now().countMax(KeyRange.ALL)).isZero();

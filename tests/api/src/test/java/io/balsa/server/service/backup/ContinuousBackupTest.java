@@ -579,7 +579,8 @@ class ContinuousBackupTest {
                         keys ->
                                 assertThat(keys)
                                         .startsWith(
-                                                "up to 5 keys that were last written from revision 2 to 6"));
+                                                "up to 5 keys that were last written"
+                                                        + " from revision 2 to 6"));
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.balsa.server.service.backup.archive;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
-import io.balsa.kv.store.mvcc.RevisionTimes;
+import io.balsa.kv.store.command.RevisionTimes;
 import io.balsa.server.service.backup.archive.RestorePoint.Goal;
 import io.balsa.server.service.backup.archive.RestorePoint.Plan;
 import io.balsa.server.service.backup.archive.Timeline.Kind;
@@ -230,7 +230,8 @@ public final class BackupReader {
             return null;
         } else if (RevisionTimes.isAmbiguous(names, ObjectName::millis, candidates)) {
             throw new IOException(
-                    "%s is in doubt, because the cluster's clocks went back: use --revision. Candidates: %s"
+                    ("%s is in doubt, because the cluster's clocks went back: use"
+                                    + " --revision. Candidates: %s")
                             .formatted(
                                     time,
                                     candidates.stream()
@@ -335,7 +336,8 @@ public final class BackupReader {
                                                 + describe(readable),
                                 damage.isEmpty() && (span == null || span.interruption == null)
                                         ? ""
-                                        : ". 'balsa restore --partial' restores all that is intact"));
+                                        : ". 'balsa restore --partial' restores all"
+                                                + " that is intact"));
     }
 
     private static String describe(ObjectName name) {

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalLong;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -41,7 +40,7 @@ public final class RestorePoint implements StoreContent {
     private final Plan plan;
     private final Progress progress;
     private final List<String> missing = new ArrayList<>();
-    private final SortedMap<Long, Long> leases = new TreeMap<>();
+    private final NavigableMap<Long, Long> leases = new TreeMap<>();
 
     /// The users and roles that may be needed, by their revision.
     private final NavigableMap<Long, AuthState> auths = new TreeMap<>();
@@ -190,7 +189,7 @@ public final class RestorePoint implements StoreContent {
         if (contents.hasSummary()) {
             hash = OptionalLong.of(contents.getSummary().getKeyValueHash());
             authRevision = contents.getSummary().getAuthRevision();
-            auths.headMap(requireNonNullElse(auths.floorKey(authRevision), 0L)).clear();
+            auths.headMap(requireNonNullElse(auths.floorKey(authRevision), 0L), false).clear();
         }
     }
 

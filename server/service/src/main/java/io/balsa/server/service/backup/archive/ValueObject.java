@@ -26,7 +26,7 @@ public record ValueObject(
         long bytes,
         ByteString live) {
 
-    /// @param keyValues at least one
+    /// A new object with these key-values, at least one.
     public static ValueObject of(ObjectName name, List<KeyValue> keyValues) {
         return new ValueObject(
                 name,

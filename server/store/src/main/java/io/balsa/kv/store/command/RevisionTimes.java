@@ -1,4 +1,4 @@
-package io.balsa.kv.store.mvcc;
+package io.balsa.kv.store.command;
 
 import static io.balsa.kv.store.model.StateHash.mix;
 
