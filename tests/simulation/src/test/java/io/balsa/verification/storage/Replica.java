@@ -72,18 +72,20 @@ final class Replica {
                     random.nextInt(12) == 0
                             ? compaction(model.revision(), random)
                             : new Command.Execute(write(random), null, WorkLimits.NONE);
-            log.add(command);
-            var _ = model.apply(new EntryId(1, log.size()), CommandFormat.encode(command));
+            var isBump = command instanceof Command.BumpRevision;
+            for (var each :
+                    isBump ? List.of(new Command.RequireBump(), command) : List.of(command)) {
+                log.add(each);
+                var _ = model.apply(new EntryId(1, log.size()), CommandFormat.encode(each));
+            }
         }
-        return log;
+        return log.subList(0, size);
     }
 
     private static Command compaction(long revision, SplittableRandom random) {
-        return switch (random.nextInt(7)) {
-            case 0 -> new Command.RequireBump();
-            case 1, 2 -> new Command.BumpRevision(revision + (1L << random.nextInt(44)));
-            default -> new Command.Compact(revision - random.nextInt(10));
-        };
+        return random.nextInt(6) == 0
+                ? new Command.BumpRevision(revision + (1L << random.nextInt(44)))
+                : new Command.Compact(revision - random.nextInt(10));
     }
 
     private static Operation write(SplittableRandom random) {

@@ -60,11 +60,7 @@ class HistoryTest {
         all.removeIf(old -> old.end() <= last);
         var kept = new int[1];
         for (var key = 0; key < keys; key++) {
-            history.now()
-                    .scanBack(
-                            Bytes.of("%04d".formatted(key)),
-                            Long.MAX_VALUE,
-                            (_, _) -> ++kept[0] > 0);
+            history.now().scanBack(Bytes.of("%04d".formatted(key)), 0, (_, _) -> ++kept[0] > 0);
         }
         assertThat(kept[0]).isEqualTo(all.size());
         assertThat(history.now().countMax(KeyRange.ALL)).isGreaterThanOrEqualTo(kept[0]);
