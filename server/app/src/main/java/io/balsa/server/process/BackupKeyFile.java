@@ -57,10 +57,12 @@ public final class BackupKeyFile {
         }
 
         @Override
+        public boolean canDecrypt() {
+            return !identities.isEmpty();
+        }
+
+        @Override
         public ByteString decrypt(ByteString encrypted) throws IOException {
-            if (identities.isEmpty()) {
-                throw new IOException("the key file has only the key for writing");
-            }
             try (var channel =
                     new StandardDecryptingChannelFactory()
                             .newDecryptingChannel(

@@ -16,13 +16,13 @@ record BlockingShutdown(OpenResources clientPorts, Runnable release) implements 
     private static final Logger LOG = LoggerFactory.getLogger(BlockingShutdown.class);
 
     @Override
-    public void awaitTransfer(CompletableFuture<?> transfer, Runnable next) {
+    public void await(CompletableFuture<?> step, Runnable next) {
         try {
-            transfer.get();
+            step.get();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException unexpected) {
-            LOG.warn("leadership transfer failed", unexpected);
+            LOG.warn("a step of the shutdown failed", unexpected);
         }
         next.run();
     }

@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -150,6 +151,8 @@ public final class ClusterRestore {
                                 + " to a time or a revision");
             }
             return isFile ? fromSnapshot(path, source.checksum) : fromDirectories(source);
+        } else if (path != null && !Files.exists(path) && !location.contains("@")) {
+            throw new NoSuchFileException(location);
         } else if (path != null && Files.isDirectory(path.resolve("member/snap"))) {
             throw new IOException(
                     "it is a data directory of etcd, whose database may lack the"
@@ -180,9 +183,9 @@ public final class ClusterRestore {
                 found -> {
                     if (!found.missing().isEmpty() && !options.acceptsPartial()) {
                         throw new IOException(
-                                ("it lacks %s. Add the directories of other members,"
-                                                + " or restore the rest with --partial")
-                                        .formatted(String.join("; ", found.missing())));
+                                "add the directories of other members, or restore"
+                                        + " the rest with --partial. Missing:\n  "
+                                        + String.join("\n  ", found.missing()));
                     }
                     var revision = found.content().revision();
                     var summary = create(found.content(), found.cluster(), revision);

@@ -16,7 +16,7 @@ class BlockingShutdownTest {
         var isInterrupted = new CompletableFuture<Boolean>();
 
         Thread.currentThread().interrupt();
-        shutdown.awaitTransfer(
+        shutdown.await(
                 new CompletableFuture<>(), () -> isInterrupted.complete(Thread.interrupted()));
 
         assertThat(isInterrupted).isCompletedWithValue(true);

@@ -259,7 +259,7 @@ class DataCommandIT {
                 .startsWith("restored revision ");
         flipABit(restore(), 10);
 
-        assertThat(CliRunner.run("restore", data, into).err()).contains("lacks", "--partial");
+        assertThat(CliRunner.run("restore", data, into).err()).contains("Missing:", "--partial");
         var partial = CliRunner.run("restore", data, into, "--partial");
 
         assertThat(partial.out()).startsWith("restored a part of revision ");

@@ -621,7 +621,7 @@ public final class SimulatedServer implements FaultTarget {
         }
 
         @Override
-        public void awaitTransfer(CompletableFuture<?> transfer, Runnable next) {
+        public void await(CompletableFuture<?> transfer, Runnable next) {
             world.whenDone(
                     transfer.thenApply(_ -> true), (_, _) -> stopping.process().execute(next));
         }

@@ -107,8 +107,16 @@ final class BackupCheck {
         log.update(state -> state.setListed(state.getLatest()));
     }
 
-    /// Finds out by listing whether all exists that the latest state needs.
+    /// Makes the next [#checkEnd] list all that the latest state needs.
+    void auditSoon() {
+        needsAudit = true;
+    }
+
+    /// Finds out by listing whether all exists that the latest state needs, and nothing later.
     private void audit() throws IOException {
+        var latest = log.latest();
+        ForkException.checkEnd(
+                timeline.list(Kind.CHECKPOINTS, latest.number(), Long.MAX_VALUE).names(), latest);
         var checkpoint = log.checkpoint();
         if (checkpoint == null) {
             return;

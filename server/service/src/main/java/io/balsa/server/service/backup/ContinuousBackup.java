@@ -1,6 +1,7 @@
 package io.balsa.server.service.backup;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.server.service.backup.archive.Archive;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 
 /// Keeps a copy of the store's history in an object store, a few seconds behind. Thread-safe.
@@ -38,6 +40,7 @@ import java.util.function.LongFunction;
 /// - **No object is ever overwritten with other content**; see [ObjectName].
 public final class ContinuousBackup {
     private static final long POLL_NANOS = MILLISECONDS.toNanos(250);
+    private static final long FLUSH_NANOS_MAX = SECONDS.toNanos(3);
 
     private final Parts parts;
     private volatile BackupSettings settings;
@@ -114,6 +117,16 @@ public final class ContinuousBackup {
     public @Nullable BackupStatus status() {
         var current = term;
         return current == null ? null : current.status();
+    }
+
+    /// Completes when the leader has tried to upload all writes so far, or after a few seconds.
+    public CompletableFuture<?> flush() {
+        var current = term;
+        return current == null
+                ? CompletableFuture.completedFuture(true)
+                : parts.runtime
+                        .scheduler()
+                        .completeOnTimeout(current.flush(), false, FLUSH_NANOS_MAX);
     }
 
     /// Whether it holds a pin between uploads, as a leader normally does.

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -39,7 +40,15 @@ final class TermBackup {
 
     private volatile Known known = new Known(null, 0, BackupStatus.unknown());
     private volatile long uploadedNanos;
-    private volatile long dueNanos;
+    private volatile long beganNanos;
+
+    /// When to upload even if the interval has not passed; null for never.
+    private volatile @Nullable Long earlyNanos;
+
+    /// Waits for the next upload that begins.
+    private final AtomicReference<@Nullable CompletableFuture<Boolean>> flush =
+            new AtomicReference<>();
+
     private volatile long authRevision = -1;
     private volatile boolean isWorking;
 
@@ -63,7 +72,7 @@ final class TermBackup {
         this.settings = settings;
         this.startNanos = parts.nanos();
         this.uploadedNanos = startNanos;
-        this.dueNanos = startNanos;
+        this.earlyNanos = startNanos;
         this.pin = new AtomicReference<>(parts.replica().pin());
     }
 
@@ -84,7 +93,19 @@ final class TermBackup {
 
     /// Changes of users have no revision, so only their upload tells when they happened.
     private boolean isUploadDue() {
-        return parts.nanos() - dueNanos >= 0 || parts.replica().auth().revision() != authRevision;
+        var early = earlyNanos;
+        return (early == null
+                        ? parts.nanos() - beganNanos >= settings.get().interval().toNanos()
+                        : parts.nanos() - early >= 0)
+                || parts.replica().auth().revision() != authRevision
+                || flush.get() != null;
+    }
+
+    /// Completes when an upload that begins after this call has ended. Thread-safe.
+    CompletableFuture<Boolean> flush() {
+        var done = new CompletableFuture<Boolean>();
+        flush.set(done);
+        return parts.leads(term) ? done : CompletableFuture.completedFuture(false);
     }
 
     boolean holdsPin() {
@@ -118,7 +139,7 @@ final class TermBackup {
             } catch (ForkException _) {
                 requireNonNull(timeline).leave(settings.get().retention());
                 isCurrent = false;
-                dueNanos = parts.nanos();
+                earlyNanos = parts.nanos();
             } finally {
                 publish();
             }
@@ -135,9 +156,10 @@ final class TermBackup {
 
     /// Returns the state that the backup ends with; null after a failure.
     private @Nullable View upload() {
-        var began = parts.nanos();
+        var waiting = flush.getAndSet(null);
+        beganNanos = parts.nanos();
         authRevision = parts.replica().auth().revision();
-        dueNanos = began + settings.get().interval().toNanos();
+        earlyNanos = null;
         var next = parts.replica().pin();
         try {
             var view = connect().catchUp();
@@ -150,7 +172,7 @@ final class TermBackup {
             return view;
         } catch (IOException | CompletionException | ValueUnavailableException failure) {
             isCurrent = false;
-            dueNanos = parts.nanos() + RETRY_NANOS;
+            earlyNanos = parts.nanos() + RETRY_NANOS;
             if (parts.leads(term)) {
                 uploadFailures.onFailure(failure, parts.nanos());
             }
@@ -160,6 +182,9 @@ final class TermBackup {
                 next.close();
             }
             publish();
+            if (waiting != null) {
+                waiting.complete(isCurrent);
+            }
         }
     }
 

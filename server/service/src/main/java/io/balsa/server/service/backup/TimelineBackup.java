@@ -171,6 +171,7 @@ final class TimelineBackup {
             var all = timeline.list(Kind.CHECKPOINTS, 0, Long.MAX_VALUE).names();
             expire(all, parts.time().clock().cutoffMillis(settings.retention()));
             check.chooseOlder(all);
+            check.auditSoon();
             inspectionDueNanos = parts.nanos() + period.toNanos();
         }
         check.step(period.toMillis());
@@ -207,7 +208,8 @@ final class TimelineBackup {
         timeline.put(new Notice(now, now + retention.toMillis(), Notice.Kind.FORK, next));
         parts.archive().timeline(next).put(new Notice(now, 0, Notice.Kind.FORK, name()));
         LOG.warn(
-                "a copy of this cluster has written to the backup's timeline {}; continuing in {}",
+                "a copy of this cluster, or another writer, has added to the"
+                        + " backup's timeline {}; continuing in {}",
                 name(),
                 next);
         log.update(state ->

@@ -461,23 +461,27 @@ public final class Member implements AutoCloseable {
     /// 1. It transfers leadership, while requests are still forwarded to the next leader.
     /// 2. It ends its streams, so that clients move to other members and the ports can drain.
     /// 3. The ports close, while the node can still complete the requests in flight.
-    /// 4. The node stops, and then its runtime and whatever else it ran on.
+    /// 4. If it still leads, it uploads the last changes to the backup.
+    /// 5. The node stops, and then its runtime and whatever else it ran on.
     ///
     /// @param transfersLeadership false when the whole cluster shuts down
     public void shutDown(boolean transfersLeadership, ShutdownSteps shell) {
         var transfer = transfersLeadership ? transferLeadership() : completedFuture(true);
-        shell.awaitTransfer(transfer, () -> drainAndStop(shell));
+        shell.await(transfer, () -> drainAndStop(shell));
     }
 
     private void drainAndStop(ShutdownSteps shell) {
         endStreams();
-        shell.closePorts(() -> {
-            try {
-                close();
-            } finally {
-                shell.releaseResources();
-            }
-        });
+        Runnable stop =
+                () -> {
+                    try {
+                        close();
+                    } finally {
+                        shell.releaseResources();
+                    }
+                };
+        var backup = backups;
+        shell.closePorts(backup == null ? stop : () -> shell.await(backup.flush(), stop));
     }
 
     /// Transfers leadership, so that the cluster need not wait for an election timeout. Completes

@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 /// A step that waits calls `next` when it is done: the server blocks the thread that shuts it down,
 /// and the simulator schedules an event.
 public interface ShutdownSteps {
-    /// Waits for the leadership transfer, which has a timeout and never completes exceptionally.
-    void awaitTransfer(CompletableFuture<?> transfer, Runnable next);
+    /// Waits for a step that has a timeout and never completes exceptionally.
+    void await(CompletableFuture<?> step, Runnable next);
 
     /// Stops accepting calls, waits briefly for those in flight, and closes the client connections.
     void closePorts(Runnable next);

@@ -312,7 +312,7 @@ class EtcdWatchTest {
     /// Pauses a shutdown at the moment when clients reopen the streams that it has ended.
     private static final class PortsStayOpen implements ShutdownSteps {
         @Override
-        public void awaitTransfer(CompletableFuture<?> transfer, Runnable next) {
+        public void await(CompletableFuture<?> transfer, Runnable next) {
             next.run();
         }
 

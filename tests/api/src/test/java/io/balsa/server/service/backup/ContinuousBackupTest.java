@@ -16,6 +16,7 @@ import io.balsa.server.VirtualMembers;
 import io.balsa.server.service.backup.archive.Archive;
 import io.balsa.server.service.backup.archive.Keyring;
 import io.balsa.server.service.backup.archive.Notice;
+import io.balsa.server.service.backup.archive.ObjectName;
 import io.balsa.server.service.backup.archive.RestorePoint;
 import io.balsa.server.service.backup.archive.RestoreTarget;
 import io.balsa.server.service.backup.archive.RestoreTarget.Latest;
@@ -513,6 +514,42 @@ class ContinuousBackupTest {
             }
             assertRestores(new Latest(), last);
         }
+    }
+
+    @Test
+    void uploadsTheLastWritesWhenItShutsDown() throws IOException {
+        var server = members.alone(BACKUP);
+        advanceSeconds(1);
+        var last = put(server, "k", "v");
+
+        server.stop(true);
+        advanceSeconds(2);
+
+        assertThat(server.isUp()).isFalse();
+        assertRestores(new Latest(), last);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"checkpoints, 900", "changes, 900", "changes, 2"})
+    void leavesATimelineInWhichAStrayObjectWouldStopARestore(String kind, long number)
+            throws IOException {
+        var server = members.alone(Map.of("backup.url", "backups", "backup.interval_secs", "1"));
+        var last = 0L;
+        for (var i = 0; i < 4; i++) {
+            last = put(server, "k", "v");
+            advanceSeconds(2);
+        }
+        var stray = new ObjectName(number, 1, 2, ObjectName.GAP, ObjectName.GAP, 0, 0);
+        objects.objects()
+                .put("%s/%s/%s".formatted(status(server).timeline(), kind, stray), Bytes.EMPTY);
+
+        advanceSeconds(130);
+
+        assertThat(status(server).alarms())
+                .extracting(Notice::kind)
+                .containsExactly(Notice.Kind.FORK);
+        timeline = status(server).timeline();
+        assertRestores(new Latest(), last);
     }
 
     @Test

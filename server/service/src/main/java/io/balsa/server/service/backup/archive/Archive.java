@@ -85,10 +85,22 @@ public record Archive(ObjectStore store, Keyring keys, String wanted) implements
     }
 
     private static IOException ambiguous(String content, List<Branch> branches) {
-        var choices = branches.stream().map(each -> "\n  " + each).collect(joining());
+        var choices =
+                branches.stream().map(each -> "\n  " + each + remark(each)).collect(joining());
         return new IOException(
                 "it contains %s. Append the timeline that you mean to the path of the URL:%s"
                         .formatted(content, choices));
+    }
+
+    private static String remark(Branch branch) {
+        try {
+            if (!branch.changes().isEmpty()) {
+                var _ = branch.timeline().open(Timeline.Kind.CHANGES, branch.changes().getLast());
+            }
+            return "";
+        } catch (IOException _) {
+            return " (its last object is damaged, forged or has another key)";
+        }
     }
 
     @Override

@@ -38,6 +38,8 @@ public final class BackupReader {
     /// What is wrong with the objects that could not be read, by name.
     private final Map<String, String> damage = new LinkedHashMap<>();
 
+    private boolean needsOtherKey;
+
     /// Every revision from that of `first` to that of `last` can be restored, if the objects are
     /// intact.
     ///
@@ -190,6 +192,7 @@ public final class BackupReader {
     }
 
     private String note(DamagedObjectException found) {
+        needsOtherKey |= found.needsOtherKey();
         return damage.computeIfAbsent(found.name(), _ -> String.valueOf(found.getMessage()));
     }
 
@@ -334,7 +337,10 @@ public final class BackupReader {
                                         ? "Nothing before it can be restored"
                                         : "The latest restorable point before it is "
                                                 + describe(readable),
-                                damage.isEmpty() && (span == null || span.interruption == null)
+                                needsOtherKey
+                                                || (damage.isEmpty()
+                                                        && (span == null
+                                                                || span.interruption == null))
                                         ? ""
                                         : ". 'balsa restore --partial' restores all"
                                                 + " that is intact"));

@@ -9,6 +9,7 @@ public final class DamagedObjectException extends IOException {
     private static final long serialVersionUID = 1;
 
     private final String name;
+    private boolean needsOtherKey;
 
     /// @param problem completes the sentence "NAME …"
     public DamagedObjectException(String name, String problem, @Nullable Throwable cause) {
@@ -18,6 +19,17 @@ public final class DamagedObjectException extends IOException {
 
     public static DamagedObjectException missing(String name) {
         return new DamagedObjectException(name, "is missing", null);
+    }
+
+    /// The object may be intact, but the keys at hand do not fit it.
+    static DamagedObjectException ofKey(String name, String problem) {
+        var failure = new DamagedObjectException(name, problem, null);
+        failure.needsOtherKey = true;
+        return failure;
+    }
+
+    boolean needsOtherKey() {
+        return needsOtherKey;
     }
 
     /// The object's name in its store.

@@ -42,6 +42,10 @@ public record Keyring(List<Bytes> writerKeys, Cipher cipher) {
         ByteString encrypt(ByteString plain) throws IOException;
 
         ByteString decrypt(ByteString encrypted) throws IOException;
+
+        default boolean canDecrypt() {
+            return true;
+        }
     }
 
     /// The writer key that belongs to a decryption key, which it does not reveal.

@@ -57,8 +57,8 @@ public record Notice(long millis, long keepUntilMillis, Kind kind, String subjec
         var what =
                 switch (kind) {
                     case FORK ->
-                            "a copy of the cluster used the same backup.url; the"
-                                    + " other one's timeline is %s";
+                            "a copy of the cluster, or another writer, used the same"
+                                    + " timeline; the other one is now in %s";
                     case GAP ->
                             "objects were damaged, and some revisions before %s cannot be restored";
                 };

@@ -194,9 +194,15 @@ public record Timeline(ObjectStore store, Keyring keys, String name) {
             throw new DamagedObjectException(path, "is damaged: checksum mismatch", null);
         }
         var tag = Arrays.copyOfRange(bytes.array(), end, bytes.limit());
+        var isTagged = !Arrays.equals(tag, new byte[tag.length]);
         if (!keys.accepts(kind + object.stem(), bytes.slice(0, end), tag)) {
-            throw new DamagedObjectException(
-                    path, "is forged, or was not written with this key", null);
+            throw DamagedObjectException.ofKey(
+                    path,
+                    isTagged
+                            ? "is forged, or was not written with this key: add the"
+                                    + " right one to the key file"
+                            : "is forged, or was written without a key: if the backup"
+                                    + " had none then, omit the key file");
         }
         if (!bytes.slice(0, start - 1).equals(MAGIC.buffer()) || bytes.get(start - 1) != VERSION) {
             throw new DamagedObjectException(path, "needs a newer version of Balsa", null);
@@ -206,7 +212,7 @@ public record Timeline(ObjectStore store, Keyring keys, String name) {
             if (!name.isEmpty() && !envelope.getTimeline().equals(name)) {
                 throw new DamagedObjectException(path, "belongs to another timeline", null);
             }
-            return new Opened(path, envelope, !Arrays.equals(tag, new byte[tag.length]));
+            return new Opened(path, envelope, isTagged);
         } catch (InvalidProtocolBufferException malformed) {
             throw new DamagedObjectException(path, "is malformed", malformed);
         }
@@ -221,8 +227,11 @@ public record Timeline(ObjectStore store, Keyring keys, String name) {
     /// Decrypts an object.
     Decoded decode(Opened object) throws DamagedObjectException {
         if (object.isEncrypted && keys.isEmpty()) {
-            throw new DamagedObjectException(
-                    object.path, "is encrypted, and needs a key file", null);
+            throw DamagedObjectException.ofKey(object.path, "is encrypted, and needs a key file");
+        } else if (!keys.cipher().canDecrypt()) {
+            throw DamagedObjectException.ofKey(
+                    object.path,
+                    "needs the age identity: the key file has only the key for writing");
         }
         try {
             var in = keys.cipher().decrypt(object.envelope.getBody()).newCodedInput();
