@@ -81,7 +81,8 @@ class KeyValueBugsTest {
                 PlantedBug.inService(
                         "a member without data serves reads before it has caught up",
                         "store/CatchUp",
-                        new Change("now.logTrust() == LogTrust.PROVEN && needed > 0 && ", "")),
+                        new Change("if (now.logTrust() == LogTrust.PROVEN", "if (true"),
+                        new Change("&& needed > 0", "")),
                 NoObsoleteReads.class);
     }
 

@@ -77,7 +77,7 @@ class LockBugsTest {
                 PlantedBug.inService(
                         "the fencing token is the mod revision of the key",
                         "lock/LockAttempt",
-                        new Change("key, createRevision, lease));", "key, modRevision, lease));")),
+                        new Change("key, createRevision, lease)", "key, modRevision, lease)")),
                 FencingTokensGrow.class);
     }
 
