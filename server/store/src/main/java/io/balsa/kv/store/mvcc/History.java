@@ -65,8 +65,10 @@ public final class History {
         var slot = chunk.slot(keyValue.key(), end);
         chunk.insert(slot, keyValue, end);
         if (chunk.isFull()) {
-            // Chunks stay full if versions come in order, as from a snapshot or for a hot key.
-            var cut = slot == chunk.size() - 1 ? slot : chunk.size() / 2;
+            // Chunks stay full if versions come in order, as from a snapshot. Elsewhere, descending
+            // keys would get a chunk each.
+            var isAtEnd = index == chunks.size() - 1 && slot == chunk.size() - 1;
+            var cut = isAtEnd ? slot : chunk.size() / 2;
             chunks.set(index, new HistoryChunk(generation).addAll(chunk, 0, cut, 0));
             chunks.add(index + 1, new HistoryChunk(generation).addAll(chunk, cut, chunk.size(), 0));
             firstKeys.add(index + 1, chunk.keyArray(cut));
@@ -108,7 +110,8 @@ public final class History {
             return unswept == 0;
         }
         var chunk = chunks.get(unswept);
-        if (chunk.oldestEnd() > compactedRevision) {
+        var fitsPrevious = unswept > 0 && chunks.get(unswept - 1).hasCapacityFor(chunk);
+        if (chunk.oldestEnd() > compactedRevision && !fitsPrevious) {
             unswept++;
             return true;
         }
@@ -130,6 +133,11 @@ public final class History {
     private void remove(int index) {
         chunks.remove(index);
         firstKeys.remove(index);
+    }
+
+    /// Each takes a few hundred bytes, whatever it holds.
+    int chunkCount() {
+        return chunks.size();
     }
 
     /// A live view, valid on this thread until the next change.

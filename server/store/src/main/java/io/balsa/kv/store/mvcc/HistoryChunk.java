@@ -167,6 +167,9 @@ final class HistoryChunk {
     private int addKey(int slot, byte[] key) {
         var index = slot == 0 ? 0 : keyIndexes[slot - 1] + 1;
         if (index > 0 && Arrays.equals(keys[index - 1], key)) {
+            if (keys[index - 1] != key) {
+                keys[index - 1] = key; // It was created again, and only this array stays charged.
+            }
             return index - 1;
         }
         if (keyCount == keys.length) {

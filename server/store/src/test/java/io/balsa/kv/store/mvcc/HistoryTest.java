@@ -7,6 +7,7 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.StoreCounters;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -132,5 +133,40 @@ class HistoryTest {
             }
         }
         return keyValues;
+    }
+
+    private void add(Bytes key, long end) {
+        history.add(new KeyValue(key, Bytes.EMPTY, 1, end - 1, 1), end);
+    }
+
+    /// The quota charges a version for a small part of a chunk.
+    @Test
+    void descendingKeysShareChunks() {
+        var end = 2;
+        while (end < 2 + HistoryChunk.VERSIONS_MAX) {
+            add(Bytes.of("0"), end++);
+        }
+        for (var i = 0; i < 126; i++) {
+            add(Bytes.of("1"), end++);
+        }
+        add(Bytes.of("z"), end++);
+        for (var key = 9_999; key > 0; key--) {
+            add(Bytes.of("k%04d".formatted(key)), end++);
+        }
+
+        assertThat(history.chunkCount()).isLessThan(end / 32);
+    }
+
+    /// The quota stops charging for the array of a deleted key when its deletion is compacted.
+    @Test
+    void aKeyThatIsCreatedAgainDoesNotKeepTheArrayOfTheDeletedOne() {
+        var again = Bytes.of("key");
+        add(Bytes.of("key"), 3);
+        add(again, 5);
+
+        history.compact(4);
+        while (history.sweep()) {}
+
+        assertThat(history.now().at(4, KeyRange.ALL).next().key().array()).isSameAs(again.array());
     }
 }
