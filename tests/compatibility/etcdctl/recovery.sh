@@ -112,11 +112,14 @@ await 'it has its data' reads 2 kept
 await 'it is alone' lists 2 m2
 
 step 'Let the old members come back'
-launch 1
-launch 3
-await 'they elect a leader, and take a write' ctl 1 put key old
+for id in 1 3; do
+  launch "$id"
+  old=${pids[$id]}
+  unset "pids[$id]"
+  await "member $id stops, because it is superseded" grep -q 'fatal error: this member is superseded' "$work_dir/member-$id.log"
+  wait "$old" || true
+done
 await 'the new cluster has not noticed' reads 2 kept
-halt 1 3
 
 step 'Add a member, and restart with the flag left on'
 rm -rf "$work_dir/data-1/member"

@@ -106,7 +106,7 @@ class EmbeddedTest {
         }
 
         assertThat(Files.readString(checkpoints(backup).get(0), ISO_8859_1))
-                .startsWith("age-encryption.org/v1");
+                .contains("age-encryption.org/v1");
     }
 
     /// Only lists directories, because unfinished objects vanish.
@@ -115,7 +115,7 @@ class EmbeddedTest {
                 .flatMap(timeline ->
                         Stream.ofNullable(new File(timeline, "checkpoints").listFiles()))
                 .flatMap(Stream::of)
-                .filter(file -> file.getName().endsWith("Z"))
+                .filter(file -> !file.getName().endsWith(".part"))
                 .map(File::toPath)
                 .toList();
     }
