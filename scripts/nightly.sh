@@ -56,7 +56,7 @@ tls             | etcdctl openssl | tests/compatibility/tls/run.sh
 metrics         | etcd37 etcdctl python | ETCD=$ETCD37_HOME/etcd tests/compatibility/metrics/run.sh
 prometheus      | promtool openssl | tests/compatibility/prometheus/run.sh
 haproxy         | haproxy etcdctl openssl | tests/compatibility/haproxy/run.sh
-seaweedfs       | weed python openssl age-keygen | tests/compatibility/seaweedfs/run.sh
+seaweedfs       | weed python openssl age-keygen faketime | tests/compatibility/seaweedfs/run.sh
 h2spec          | go openssl | tests/compatibility/h2spec/run.sh
 grpc-interop    | go | tests/compatibility/grpc-interop/run.sh
 go-client       | go openssl etcd | tests/compatibility/go-client/run.sh

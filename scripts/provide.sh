@@ -10,7 +10,7 @@ provide() {
   for need in "$@"; do
     case $need in
       root) [ "$(id -u)" = 0 ] ;;
-      chromium | conntrack | containerd | debootstrap | dpkg | haproxy | iptables | jq | openssl | patroni | podman | runc | catatonit)
+      chromium | conntrack | containerd | debootstrap | dpkg | faketime | haproxy | iptables | jq | openssl | patroni | podman | runc | catatonit)
         from_debian "$need" "$need" ;;
       age-keygen) from_debian age-keygen age ;;
       cni) from_debian /usr/lib/cni/bridge containernetworking-plugins ;;

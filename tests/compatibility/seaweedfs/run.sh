@@ -8,7 +8,7 @@
 # OUTAGE_SECONDS  how long it is down (default: 60)
 # MOMENTS         how many moments are restored (default: 20)
 #
-# Needs python3, openssl, age-keygen, and SeaweedFS's `weed` on the PATH. scripts/nightly.sh installs it.
+# Needs python3, openssl, age-keygen, libfaketime, and SeaweedFS's `weed` on the PATH. scripts/nightly.sh installs them.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 # shellcheck source=tests/compatibility/members.sh
@@ -60,7 +60,12 @@ start_s3() {
   await 'SeaweedFS stores objects' stores_objects
 }
 
-start_with_backup() { start_one "$1" --set "backup.url=$url"; }
+# Its time of day is off by what the file clock-ID says.
+start_with_backup() {
+  echo +0 >"$work_dir/clock-$1"
+  LD_PRELOAD=$(echo /usr/lib/*/faketime/libfaketimeMT.so.1) FAKETIME_TIMESTAMP_FILE=$work_dir/clock-$1 FAKETIME_CACHE_DURATION=1 \
+    FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0 start_one "$1" --set "backup.url=$url"
+}
 
 is_backed_up() { find_leader && responds "$leader" /metrics 200 'backup_age_seconds(\{[^}]*\})? [0-6]\.0'; }
 
@@ -143,6 +148,14 @@ await 'the backup is complete' is_backed_up
 python3 "$here/history.py" record "$work_dir" "$(client 1)" "$(client 2)" "$(client 3)" 9>&- &
 load=$!
 
+step "Set the leader's clock 30 minutes ahead, for a few seconds"
+await 'a member leads' find_leader
+echo +30m >"$work_dir/clock-$leader"
+await 'its clock is wrong' says 'clock' "$balsa" status -e "$(client "$leader")"
+echo +0 >"$work_dir/clock-$leader"
+sleep 10
+after_jump=$(date --utc +%FT%T.%6NZ)
+
 step 'Kill leaders, also while SeaweedFS is down'
 replace_leader
 await 'the new leader continues the backup' is_backed_up
@@ -176,7 +189,7 @@ check 'it has all writes up to 10 s before' compare "$work_dir" "$(client 2)" "$
 kill_member 2
 
 step 'Restore random moments'
-for moment in $(python3 "$here/history.py" moments "$work_dir" "${MOMENTS:-20}"); do
+for moment in "$after_jump" $(python3 "$here/history.py" moments "$work_dir" "${MOMENTS:-20}"); do
   kill_member 1 >/dev/null
   restore --time "$moment"
   check "$moment" compare "$work_dir" "$(client 1)" "$revision" "$moment" 10
