@@ -164,6 +164,7 @@ final class HistoryChunk {
     }
 
     /// Returns the index of the key of a new slot, which follows the other versions of its key.
+    @SuppressWarnings("ReferenceEquality")
     private int addKey(int slot, byte[] key) {
         var index = slot == 0 ? 0 : keyIndexes[slot - 1] + 1;
         if (index > 0 && Arrays.equals(keys[index - 1], key)) {
