@@ -8,8 +8,7 @@ import io.balsa.server.service.backup.BackupLocation;
 import io.balsa.server.service.backup.archive.Archive;
 import io.balsa.server.service.backup.snapshot.Progress;
 
-import org.jspecify.annotations.Nullable;
-
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
@@ -28,19 +27,13 @@ public final class BackupSource {
                     "The backup: s3://BUCKET/PATH, or a directory. Default: BALSA_BACKUP_URL.")
     private String url = "";
 
-    @Option(
-            names = "--key-file",
-            defaultValue = "${env:BALSA_BACKUP_KEY_FILE}",
-            paramLabel = "FILE",
-            description =
-                    "The age identities of an encrypted backup. Default: BALSA_BACKUP_KEY_FILE.")
-    private @Nullable Path keyFile;
+    @Mixin private KeyFileOption keyFile = new KeyFileOption();
 
     /// For picocli.
     public BackupSource() {}
 
     /// A backup that other options name.
-    public BackupSource(String url, @Nullable Path keyFile) {
+    public BackupSource(String url, KeyFileOption keyFile) {
         this.url = url;
         this.keyFile = keyFile;
     }
@@ -56,7 +49,7 @@ public final class BackupSource {
     /// @param verb for the message of a failure, such as `restore`
     public <T> T use(String verb, PrintWriter err, Work<T> work) {
         var progress = new FileProgress(Path.of("the backup"));
-        try (var archive = BackupStores.open(new BackupLocation(url, keyFile))) {
+        try (var archive = BackupStores.open(new BackupLocation(url, keyFile.path()))) {
             return ProgressBar.to(err).during(progress::step, () -> work.run(archive, progress));
         } catch (IOException failure) {
             var why = failure instanceof FileSystemException ? failure : failure.getMessage();

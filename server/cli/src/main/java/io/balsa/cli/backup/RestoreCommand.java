@@ -59,13 +59,7 @@ public final class RestoreCommand implements Callable<Integer> {
             })
     private List<String> locations = List.of();
 
-    @Option(
-            names = "--key-file",
-            defaultValue = "${env:BALSA_BACKUP_KEY_FILE}",
-            paramLabel = "FILE",
-            description =
-                    "The age identities of an encrypted backup. Default: BALSA_BACKUP_KEY_FILE.")
-    private @Nullable Path keyFile;
+    @Mixin private KeyFileOption keyFile = new KeyFileOption();
 
     @Mixin private TargetOptions target = new TargetOptions();
 
@@ -122,7 +116,7 @@ public final class RestoreCommand implements Callable<Integer> {
         var config = config();
         var source =
                 new ClusterRestore.Source(
-                        locations, keyFile, target.target(), hashCheck.checksum());
+                        locations, keyFile.path(), target.target(), hashCheck.checksum());
         var err = spec.commandLine().getErr();
         var progress = new FileProgress(Path.of("the source"));
         try {

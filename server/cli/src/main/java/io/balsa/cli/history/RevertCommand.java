@@ -3,6 +3,7 @@ package io.balsa.cli.history;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.balsa.cli.backup.BackupSource;
+import io.balsa.cli.backup.KeyFileOption;
 import io.balsa.cli.history.BatchWriter.Write;
 import io.balsa.cli.keys.KeyValueArguments;
 import io.balsa.cli.keys.PrintableBytes;
@@ -27,7 +28,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -67,12 +67,7 @@ public final class RevertCommand implements Callable<Integer> {
             description = "The backup to read if the history is gone (default: BALSA_BACKUP_URL).")
     private @Nullable String backupUrl;
 
-    @Option(
-            names = "--key-file",
-            defaultValue = "${env:BALSA_BACKUP_KEY_FILE}",
-            paramLabel = "FILE",
-            description = "The key of an encrypted backup (default: BALSA_BACKUP_KEY_FILE).")
-    private @Nullable Path keyFile;
+    @Mixin private KeyFileOption keyFile = new KeyFileOption();
 
     @Option(names = "--dry-run", description = "Show all changes, and write none.")
     private boolean isDryRun;

@@ -1,0 +1,22 @@
+package io.balsa.cli.backup;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Option;
+/// The option that names the key of an encrypted backup.
+
+import java.nio.file.Path;
+
+public final class KeyFileOption {
+    @Option(
+            names = "--key-file",
+            defaultValue = "${env:BALSA_BACKUP_KEY_FILE}",
+            paramLabel = "FILE",
+            description =
+                    "The age identities of an encrypted backup. Default: BALSA_BACKUP_KEY_FILE.")
+    private @Nullable Path path;
+
+    @Nullable Path path() {
+        return path;
+    }
+}
