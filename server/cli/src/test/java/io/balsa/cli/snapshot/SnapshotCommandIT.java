@@ -13,7 +13,6 @@ import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.raft.core.EntryId;
-import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigReader;
@@ -206,7 +205,7 @@ class SnapshotCommandIT {
         var data = directory.resolve("restored");
         var outcome = CliRunner.run("restore", "" + file, "--data-dir=" + data, option);
         assertThat(outcome.exitCode()).isNotZero();
-        assertThat(DataDirectory.exists(data)).isFalse();
+        assertThat(data).doesNotExist();
         return outcome.err();
     }
 

@@ -204,27 +204,37 @@ public final class DataDirectory implements AutoCloseable {
         void writeTo(DataDirectory directory) throws IOException;
     }
 
-    /// Creates the data directory of a member of group 1 with initial content. The directory itself
-    /// is not renamed, because it may be a mount point. After a crash it is either complete, or
-    /// [#open] rejects it and this method can be repeated.
+    /// Creates the data directory of a member of group 1 with initial content.
+    ///
+    /// The directory itself is not renamed, because it may be a mount point. After a crash it is
+    /// either complete, or [#open] rejects it and this method can be repeated. If `content` fails,
+    /// a directory that did not exist before is removed.
     ///
     /// @throws IOException when it is not empty, or is in use
     public static void create(Path root, long clusterId, MemberId member, Content content)
             throws IOException {
         var path = root.toAbsolutePath().normalize();
         var unfinished = path.resolve(UNFINISHED);
+        var isNew = !Files.exists(path);
         FileDisk.createDirectory(path);
         checkCanCreate(path);
-        try (var _ = lock(path)) {
+        var lock = lock(path);
+        try {
             checkCanCreate(path);
             FileDisk.deleteDirectory(unfinished);
             try (var directory = open(unfinished, clusterId, member)) {
                 content.writeTo(directory);
             } catch (IOException | RuntimeException failure) {
                 FileDisk.deleteDirectory(unfinished);
+                if (isNew) {
+                    lock.close();
+                    FileDisk.deleteDirectory(path);
+                }
                 throw failure;
             }
             publish(unfinished, path);
+        } finally {
+            lock.close();
         }
     }
 
