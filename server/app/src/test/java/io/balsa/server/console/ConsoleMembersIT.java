@@ -10,8 +10,11 @@ import io.balsa.server.TestMembers;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.net.URI;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +64,25 @@ class ConsoleMembersIT {
             page.awaitText("The health of the cluster is unknown.");
             assertThat(page.errors()).isEmpty();
         }
+    }
+
+    @Test
+    void showsSinceWhenTheBackupIsVerified(@TempDir Path backups) throws Exception {
+        var begun = Instant.now().getEpochSecond();
+        var server =
+                members.alone(
+                        Map.of("backup.url", backups.toString(), "backup.interval_secs", "1"));
+        http.post(server, "/kv/motd", "backed up");
+
+        open(server, "backups").await("/verified since .*\\d\\d:\\d\\d/.test(text())");
+        var metric =
+                http.get(server, "/metrics")
+                        .lines()
+                        .filter(line -> line.matches("\\w*backup_checked_timestamp_seconds.*"))
+                        .findFirst()
+                        .orElseThrow();
+        assertThat(Double.parseDouble(metric.substring(metric.lastIndexOf(' '))))
+                .isBetween(begun - 1.0, Instant.now().getEpochSecond() + 1.0);
     }
 
     @Test

@@ -95,7 +95,26 @@ class ClusterTimeTest {
 
         write(member, 50);
 
-        assertThat(member.running().replica().compactedRevision()).isBetween(25L, 45L);
+        var compacted = member.running().replica().compactedRevision();
+        var write =
+                written.entrySet().stream()
+                        .filter(each -> each.getValue() == compacted)
+                        .findFirst()
+                        .orElseThrow();
+        assertThat(Duration.between(write.getKey(), now()))
+                .isBetween(Duration.ofSeconds(100), Duration.ofSeconds(110));
+    }
+
+    @Test
+    void aFollowerProposesNoCompaction() {
+        var settings = VirtualMembers.settingsOfThree(Map.of("history.retention_secs", "10"));
+        settings.getFirst().put("history.retention_secs", "1000");
+        var all = settings.stream().map(members::add).toList();
+        all.reversed().forEach(SimulatedServer::start);
+        assertThat(members.leader(all)).isEqualTo(all.getFirst());
+        write(all.getFirst(), 30);
+
+        assertThat(all.getLast().running().replica().compactedRevision()).isNegative();
     }
 
     @ParameterizedTest
