@@ -19,17 +19,13 @@
   <!-- In the order in which they should start: first those that long test runs wait for. -->
   <modules>
     <module>raft/core</module>
-    <module>raft/log</module>
-    <module>raft/log-rocksdb</module>
-    <module>raft/node</module>
-    <module>raft/testkit</module>
     <module>raft/tls</module>
-    <module>raft/transport</module>
+    <module>raft/raft</module>
+    <module>raft/log-rocksdb</module>
+    <module>raft/testkit</module>
     <module>raft/transport-grpc</module>
     <module>raft/transport-http</module>
     <module>raft/micrometer</module>
-    <module>raft/member</module>
-    <module>raft/host</module>
     <module>server/store</module>
     <module>server/api</module>
     <module>server/service</module>
@@ -160,22 +156,12 @@
       </dependency>
       <dependency>
         <groupId>io.balsa</groupId>
-        <artifactId>balsa-raft-log</artifactId>
+        <artifactId>balsa-raft-unshaded</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.balsa</groupId>
         <artifactId>balsa-raft-log-rocksdb</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.balsa</groupId>
-        <artifactId>balsa-raft-node</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.balsa</groupId>
-        <artifactId>balsa-raft-transport</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -191,16 +177,6 @@
       <dependency>
         <groupId>io.balsa</groupId>
         <artifactId>balsa-raft-micrometer</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.balsa</groupId>
-        <artifactId>balsa-raft-member</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.balsa</groupId>
-        <artifactId>balsa-raft-host</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -687,20 +663,8 @@
                 <shadedPattern>io.balsa.shaded.io.balsa.client.watch.</shadedPattern>
               </relocation>
               <relocation>
-                <pattern>io.balsa.raft.grpc.</pattern>
-                <shadedPattern>io.balsa.shaded.io.balsa.raft.grpc.</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>io.balsa.raft.http.</pattern>
-                <shadedPattern>io.balsa.shaded.io.balsa.raft.http.</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>io.balsa.raft.micrometer.</pattern>
-                <shadedPattern>io.balsa.shaded.io.balsa.raft.micrometer.</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>io.balsa.raft.transport.</pattern>
-                <shadedPattern>io.balsa.shaded.io.balsa.raft.transport.</shadedPattern>
+                <pattern>io.balsa.raft.</pattern>
+                <shadedPattern>io.balsa.shaded.io.balsa.raft.</shadedPattern>
               </relocation>
               <relocation>
                 <pattern>io.balsa.tls.</pattern>
@@ -960,6 +924,7 @@
         </property>
       </activation>
       <modules>
+        <module>tests/raft</module>
         <module>tests/integration</module>
         <module>tests/scenarios</module>
         <module>tests/api</module>

@@ -18,11 +18,7 @@
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-host</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-log</artifactId>
+      <artifactId>balsa-raft-unshaded</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
@@ -36,10 +32,6 @@
     <dependency>
       <groupId>io.balsa</groupId>
       <artifactId>balsa-raft-grpc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-transport</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>

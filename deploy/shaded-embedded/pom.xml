@@ -31,14 +31,6 @@
     </dependency>
     <!-- Not bundled: they use no library that could conflict. -->
     <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-kv-store</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-log-rocksdb</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.mvnpm</groupId>
       <artifactId>htm</artifactId>
       <scope>runtime</scope>
@@ -82,10 +74,6 @@
             <excludes combine.children="append">
               <!-- Dependencies of the published POM. -->
               <exclude>io.balsa:balsa-client</exclude>
-              <exclude>io.balsa:balsa-kv-store</exclude>
-              <exclude>io.balsa:balsa-raft-core</exclude>
-              <exclude>io.balsa:balsa-raft-log*</exclude>
-              <exclude>io.balsa:balsa-raft-node</exclude>
               <exclude>org.mvnpm:*</exclude>
               <exclude>org.webjars.npm:*</exclude>
               <!-- The application chooses how to log. -->

@@ -15,7 +15,7 @@
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-log</artifactId>
+      <artifactId>balsa-raft-unshaded</artifactId>
     </dependency>
     <!-- Applications add the jar for their platform. -->
     <dependency>

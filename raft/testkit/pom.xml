@@ -19,7 +19,7 @@
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-node</artifactId>
+      <artifactId>balsa-raft-unshaded</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

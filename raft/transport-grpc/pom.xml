@@ -23,7 +23,7 @@
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-transport</artifactId>
+      <artifactId>balsa-raft-unshaded</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>

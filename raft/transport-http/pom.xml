@@ -20,7 +20,7 @@
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-transport</artifactId>
+      <artifactId>balsa-raft-unshaded</artifactId>
     </dependency>
     <!-- All required Netty modules, listed explicitly: an application that embeds Balsa does not see the versions
          that the parent manages, and must not get two of them. -->

@@ -29,7 +29,7 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-transport</artifactId>
+      <artifactId>balsa-raft-unshaded</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>

@@ -23,19 +23,9 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-node</artifactId>
+      <artifactId>balsa-raft-unshaded</artifactId>
     </dependency>
     <!-- Only for the syntax of peer addresses: without Netty. -->
-    <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-transport</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
     <!-- Only for the messages that etcd's snapshot files contain: without gRPC. -->
     <dependency>
       <groupId>io.balsa</groupId>

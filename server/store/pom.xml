@@ -19,11 +19,7 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-node</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-log</artifactId>
+      <artifactId>balsa-raft-unshaded</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>

@@ -25,17 +25,12 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-log</artifactId>
+      <artifactId>balsa-raft-unshaded</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
       <artifactId>balsa-raft-log-rocksdb</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-node</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -55,27 +50,12 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-transport</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.balsa</groupId>
       <artifactId>balsa-raft-grpc</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
       <artifactId>balsa-raft-http</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-member</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-host</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -24,7 +24,7 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-member</artifactId>
+      <artifactId>balsa-raft-unshaded</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -27,7 +27,7 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-host</artifactId>
+      <artifactId>balsa-raft-unshaded</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -223,7 +223,7 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
           <sourceDirectories>
-            <sourceDirectory>${project.basedir}/../../raft/transport/src/main/proto</sourceDirectory>
+            <sourceDirectory>${project.basedir}/../../raft/raft/src/main/proto</sourceDirectory>
             <sourceDirectory>${project.basedir}/../../server/api/src/main/proto</sourceDirectory>
             <sourceDirectory>${project.basedir}/../../server/service/src/main/proto</sourceDirectory>
           </sourceDirectories>

@@ -1,6 +1,6 @@
 /// A member's log in RocksDB.
 module io.balsa.raft.rocksdb {
-    requires transitive io.balsa.raft.log;
+    requires transitive io.balsa.raft;
     requires static transitive org.jspecify;
     requires rocksdbjni;
 

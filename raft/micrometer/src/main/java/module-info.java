@@ -1,7 +1,6 @@
 /// The metrics of members and hosts for Micrometer.
 module io.balsa.raft.micrometer {
-    requires transitive io.balsa.raft.node;
-    requires static transitive io.balsa.raft.host;
+    requires transitive io.balsa.raft;
     requires static transitive org.jspecify;
     requires transitive micrometer.core;
 

@@ -1,6 +1,6 @@
 /// A simulator for whole groups, and contracts to test your own implementations with.
 module io.balsa.raft.testkit {
-    requires transitive io.balsa.raft.node;
+    requires transitive io.balsa.raft;
     requires static transitive org.jspecify;
     requires transitive org.junit.jupiter.api;
     requires static io.netty.pkitesting;

@@ -1,6 +1,6 @@
 /// The transport between members over gRPC.
 module io.balsa.raft.grpc {
-    requires transitive io.balsa.raft.transport;
+    requires transitive io.balsa.raft;
     requires static transitive org.jspecify;
     requires io.grpc;
     requires io.grpc.netty;

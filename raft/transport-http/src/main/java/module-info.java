@@ -1,6 +1,6 @@
 /// The transport between members over HTTP/1.1.
 module io.balsa.raft.http {
-    requires transitive io.balsa.raft.transport;
+    requires transitive io.balsa.raft;
     requires static transitive org.jspecify;
     requires io.balsa.tls;
     requires transitive io.netty.buffer;

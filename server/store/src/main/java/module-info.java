@@ -1,9 +1,7 @@
 /// The replicated key-value store: an ordered map with revisions, as a state machine.
 module io.balsa.kv.store {
     requires static transitive org.jspecify;
-    requires transitive io.balsa.raft.core;
-    requires transitive io.balsa.raft.node;
-    requires transitive io.balsa.raft.log;
+    requires transitive io.balsa.raft;
 
     exports io.balsa.kv.store;
     exports io.balsa.kv.store.auth;

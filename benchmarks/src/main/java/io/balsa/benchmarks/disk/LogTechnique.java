@@ -1,13 +1,13 @@
 package io.balsa.benchmarks.disk;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogStore;
-import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.segment.SegmentedLog;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.rocksdb.RocksLibrary;
 import io.balsa.raft.rocksdb.RocksLogFiles;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogStore;
+import io.balsa.raft.spi.LogWrite;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

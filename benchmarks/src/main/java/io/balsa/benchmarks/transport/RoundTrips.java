@@ -3,16 +3,16 @@ package io.balsa.benchmarks.transport;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.LogSlice;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.GroupId;
 import io.balsa.raft.core.Message;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.Transport;
-import io.balsa.raft.node.Transport.Link;
-import io.balsa.raft.node.Transport.Receiver;
+import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.node.PeerTransport.Link;
+import io.balsa.raft.node.PeerTransport.Receiver;
+import io.balsa.raft.spi.Entry;
 
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +55,7 @@ final class RoundTrips {
     private final Link leader;
     private volatile boolean isMeasured;
 
-    RoundTrips(Load load, Transport one, Transport two) {
+    RoundTrips(Load load, PeerTransport one, PeerTransport two) {
         this.load = load;
         this.permits = new Semaphore(load.inFlight());
         var follower = new Follower();

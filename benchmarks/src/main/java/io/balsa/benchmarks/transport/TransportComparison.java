@@ -1,7 +1,7 @@
 package io.balsa.benchmarks.transport;
 
 import io.balsa.benchmarks.transport.RoundTrips.Load;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.socket.SocketTransport;
 

@@ -1,7 +1,7 @@
 package io.balsa.benchmarks.transport;
 
-import io.balsa.raft.core.MemberId;
 import io.balsa.raft.grpc.GrpcProtocol;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.TransportOptions;

@@ -2,8 +2,8 @@ package io.balsa.junit;
 
 import static java.util.stream.Collectors.toSet;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Role;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Role;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;

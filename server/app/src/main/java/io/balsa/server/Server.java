@@ -1,7 +1,7 @@
 package io.balsa.server;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.metrics.RaftCounters;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.debug.Diagnostics;

@@ -7,11 +7,11 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.LogTrust;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogTrust;
 import io.balsa.server.startup.StartException;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KeyValue;

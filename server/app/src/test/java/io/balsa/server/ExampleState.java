@@ -8,7 +8,7 @@ import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Operation.Put;
-import io.balsa.raft.core.EntryId;
+import io.balsa.raft.model.EntryId;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchIOException;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotRules;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.snapshot.InstallFailure;
+import io.balsa.raft.spi.DiskFullException;
 
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.EventRecordingLogger;

@@ -3,8 +3,8 @@ package io.balsa.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.disk.DataDirectory;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.MemberRemoveRequest;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Role;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Role;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.service.debug.Diagnostics;

@@ -1,6 +1,6 @@
 package io.balsa.server;
 
-import io.balsa.raft.core.Role;
+import io.balsa.raft.model.Role;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;

@@ -1,6 +1,6 @@
 package io.balsa.testkit;
 
-import io.balsa.raft.core.Role;
+import io.balsa.raft.model.Role;
 import io.balsa.raft.testkit.contract.Polling;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;

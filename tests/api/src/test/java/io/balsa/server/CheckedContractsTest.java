@@ -5,17 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.model.LazyResult;
-import io.balsa.raft.core.Ballot;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
 import io.balsa.raft.log.ContractViolation;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.MembershipFormat;
-import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogWrite;
 import io.balsa.server.startup.MemberStarter;
 
 import org.junit.jupiter.api.Test;
@@ -53,7 +53,7 @@ class CheckedContractsTest {
         assertThat(node.termination()).isNotDone();
     }
 
-    private RaftNode<LazyResult> startOnALogThatChanges(boolean isChecked) throws IOException {
+    private Node<LazyResult> startOnALogThatChanges(boolean isChecked) throws IOException {
         var checks = Map.of("raft.check_contracts", Boolean.toString(isChecked));
         var member = members.add(VirtualMembers.settings(1, 1, checks));
         var process = member.host().boot().control();
@@ -70,8 +70,7 @@ class CheckedContractsTest {
                         members.cluster().peers().transport(member.id(), process),
                         new SplittableRandom(1),
                         Observer.NONE);
-        return RaftNode.start(
-                new MemberStarter(member.config()).raftSetup(new KvStore(), environment));
+        return Node.start(new MemberStarter(member.config()).raftSetup(new KvStore(), environment));
     }
 
     /// The member is a single-member cluster.

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.Ballot;
-import io.balsa.raft.log.LogWrite;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.spi.LogWrite;
 import io.balsa.server.service.membership.ForcedMembership;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;

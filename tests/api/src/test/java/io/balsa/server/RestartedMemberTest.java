@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.raft.core.MembershipStatus;
+import io.balsa.raft.model.MembershipStatus;
 import io.balsa.server.api.etcd.WatchClient;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;

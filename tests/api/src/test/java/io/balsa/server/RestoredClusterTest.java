@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.time.RevisionBump;
 import io.balsa.server.startup.RestoredDirectory;

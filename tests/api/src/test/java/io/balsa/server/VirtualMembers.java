@@ -2,7 +2,7 @@ package io.balsa.server;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
 
-import io.balsa.raft.core.Role;
+import io.balsa.raft.model.Role;
 import io.balsa.simulator.cluster.Hardware;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;

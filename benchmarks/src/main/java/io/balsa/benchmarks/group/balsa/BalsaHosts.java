@@ -1,12 +1,13 @@
 package io.balsa.benchmarks.group.balsa;
 
 import io.balsa.benchmarks.group.HostContender;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Role;
-import io.balsa.raft.host.RaftHost;
-import io.balsa.raft.member.RaftMember;
-import io.balsa.raft.node.GroupId;
-import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.RaftHost;
+import io.balsa.raft.RaftMember;
+import io.balsa.raft.host.Replica;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Role;
+import io.balsa.raft.node.Node;
 
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,7 @@ public record BalsaHosts(String name) implements HostContender {
         return () ->
                 host.groups().stream()
                         .flatMap(group -> host.node(group).stream())
-                        .<Replica>map(Node::new)
+                        .<Replica>map(HostedReplica::new)
                         .toList();
     }
 
@@ -56,7 +57,7 @@ public record BalsaHosts(String name) implements HostContender {
                         .initialMembers(addresses(placement))
                         .dataDirectory(placement.directory())
                         .start();
-        return () -> List.of(new Node(member.node()));
+        return () -> List.of(new HostedReplica(member.node()));
     }
 
     private static String addresses(Placement placement) {
@@ -65,7 +66,7 @@ public record BalsaHosts(String name) implements HostContender {
                 .collect(Collectors.joining(","));
     }
 
-    private record Node(RaftNode<Boolean> node) implements Replica {
+    private record HostedReplica(Node<Boolean> node) implements Replica {
         @Override
         public boolean isLeader() {
             return node.state().role() instanceof Role.Leader;

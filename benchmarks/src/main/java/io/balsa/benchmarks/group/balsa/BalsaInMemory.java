@@ -1,11 +1,11 @@
 package io.balsa.benchmarks.group.balsa;
 
 import io.balsa.benchmarks.group.Contender;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.log.LogStore;
-import io.balsa.raft.node.Transport;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.runtime.ExecutorRuntime;
 import io.balsa.raft.node.runtime.NodeRuntime;
+import io.balsa.raft.spi.LogStore;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ public record BalsaInMemory(boolean isOneThread) implements Contender {
         var environment =
                 new InProcessMembers.Environment() {
                     @Override
-                    public Transport transport(MemberId member) {
+                    public PeerTransport transport(MemberId member) {
                         return network.transport(member);
                     }
 

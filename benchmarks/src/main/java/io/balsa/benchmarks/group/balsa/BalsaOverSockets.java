@@ -5,14 +5,14 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.benchmarks.group.Contender;
 import io.balsa.benchmarks.group.KeyValueTable;
 import io.balsa.benchmarks.transport.TransportKind;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.log.LogStore;
+import io.balsa.raft.StateMachine;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.segment.SegmentedLog;
-import io.balsa.raft.node.StateMachine;
-import io.balsa.raft.node.Transport;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.runtime.NodeRuntime;
 import io.balsa.raft.node.runtime.ThreadRuntime;
+import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.socket.SocketTransport;
 
@@ -63,7 +63,7 @@ public record BalsaOverSockets(String name, TransportKind transportKind, boolean
             Path directory, Map<MemberId, SocketTransport> transports, boolean isChecked)
             implements InProcessMembers.Environment {
         @Override
-        public Transport transport(MemberId member) {
+        public PeerTransport transport(MemberId member) {
             return requireNonNull(transports.get(member));
         }
 

@@ -1,19 +1,19 @@
 package io.balsa.benchmarks.group.balsa;
 
 import io.balsa.benchmarks.group.Contender;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.Role;
+import io.balsa.raft.RequestOptions;
+import io.balsa.raft.StateMachine;
 import io.balsa.raft.core.Timing;
-import io.balsa.raft.log.LogStore;
-import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.Role;
+import io.balsa.raft.node.Node;
+import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.RequestOptions;
-import io.balsa.raft.node.StateMachine;
-import io.balsa.raft.node.Transport;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.NodeRuntime;
 import io.balsa.raft.node.runtime.ThreadRuntime;
+import io.balsa.raft.spi.LogStore;
 
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +43,7 @@ final class InProcessMembers implements Contender.Group {
 
     /// What differs between the contenders.
     interface Environment {
-        Transport transport(MemberId member);
+        PeerTransport transport(MemberId member);
 
         default NodeRuntime runtime(MemberId member) {
             return new ThreadRuntime("member-" + member);
@@ -62,11 +62,11 @@ final class InProcessMembers implements Contender.Group {
     }
 
     private final Environment environment;
-    private final List<RaftNode<Boolean>> nodes;
-    private final RaftNode<Boolean> leader;
+    private final List<Node<Boolean>> nodes;
+    private final Node<Boolean> leader;
 
     private InProcessMembers(
-            Environment environment, List<RaftNode<Boolean>> nodes, RaftNode<Boolean> leader) {
+            Environment environment, List<Node<Boolean>> nodes, Node<Boolean> leader) {
         this.environment = environment;
         this.nodes = nodes;
         this.leader = leader;
@@ -78,7 +78,7 @@ final class InProcessMembers implements Contender.Group {
         for (var id = 1; id <= COUNT; id++) {
             addresses.put(MemberId.of(id), "");
         }
-        var nodes = new ArrayList<RaftNode<Boolean>>();
+        var nodes = new ArrayList<Node<Boolean>>();
         for (var member : addresses.keySet()) {
             var nodeEnvironment =
                     new RaftSetup.Environment(
@@ -89,12 +89,12 @@ final class InProcessMembers implements Contender.Group {
                             Observer.NONE);
             var first = nodes.isEmpty() ? Membership.ofVoters(addresses) : null;
             var setup = RaftSetup.of(member, TIMING, first, nodeEnvironment, machines.get());
-            nodes.add(RaftNode.start(environment.isChecked() ? setup.checked() : setup));
+            nodes.add(Node.start(environment.isChecked() ? setup.checked() : setup));
         }
         return new InProcessMembers(environment, nodes, leaderOf(nodes));
     }
 
-    private static RaftNode<Boolean> leaderOf(List<RaftNode<Boolean>> nodes) {
+    private static Node<Boolean> leaderOf(List<Node<Boolean>> nodes) {
         while (true) {
             for (var node : nodes) {
                 if (node.state().role() instanceof Role.Leader) {
@@ -119,7 +119,7 @@ final class InProcessMembers implements Contender.Group {
 
     @Override
     public void close() {
-        nodes.forEach(RaftNode::close);
+        nodes.forEach(Node::close);
         for (var id = 1; id <= COUNT; id++) {
             environment.transport(MemberId.of(id)).close();
         }

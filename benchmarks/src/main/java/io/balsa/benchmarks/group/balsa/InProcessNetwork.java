@@ -1,9 +1,9 @@
 package io.balsa.benchmarks.group.balsa;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.Transport;
+import io.balsa.raft.node.PeerTransport;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,8 +20,8 @@ final class InProcessNetwork {
     private final Map<MemberId, Calls> members = new ConcurrentHashMap<>();
 
     /// The transport of one member.
-    Transport transport(MemberId self) {
-        return new Transport() {
+    PeerTransport transport(MemberId self) {
+        return new PeerTransport() {
             @Override
             public Link join(GroupId group, Receiver receiver) {
                 var calls = new Calls(self, receiver);
@@ -41,13 +41,13 @@ final class InProcessNetwork {
         };
     }
 
-    private final class Calls implements Transport.Link {
+    private final class Calls implements PeerTransport.Link {
         private final MemberId self;
-        private final Transport.Receiver receiver;
+        private final PeerTransport.Receiver receiver;
         private final Set<MemberId> unreachable = ConcurrentHashMap.newKeySet();
         private volatile boolean isOpen = true;
 
-        Calls(MemberId self, Transport.Receiver receiver) {
+        Calls(MemberId self, PeerTransport.Receiver receiver) {
             this.self = self;
             this.receiver = receiver;
         }

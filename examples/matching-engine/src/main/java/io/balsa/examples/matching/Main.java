@@ -1,7 +1,7 @@
 package io.balsa.examples.matching;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.member.MemberAddresses;
+import io.balsa.raft.host.MemberAddresses;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.PeerAddress;
 
 import org.jspecify.annotations.Nullable;

@@ -5,10 +5,10 @@ import io.balsa.examples.matching.http.Engine;
 import io.balsa.examples.matching.http.HttpPort;
 import io.balsa.examples.matching.machine.Exchange;
 import io.balsa.examples.matching.machine.Outcome;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.member.MemberAddresses;
-import io.balsa.raft.member.RaftMember;
-import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.RaftMember;
+import io.balsa.raft.host.MemberAddresses;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.node.SnapshotOptions;
 import io.balsa.raft.node.SnapshotPolicy;
 import io.balsa.raft.transport.PeerAddress;
@@ -77,7 +77,7 @@ public final class MatchingEngine implements AutoCloseable {
     }
 
     /// The member as the HTTP port uses it.
-    private record RunningEngine(RaftNode<Outcome> node, Exchange exchange, PeerAddress raftAddress)
+    private record RunningEngine(Node<Outcome> node, Exchange exchange, PeerAddress raftAddress)
             implements Engine {}
 
     /// The address for clients.
@@ -85,7 +85,7 @@ public final class MatchingEngine implements AutoCloseable {
         return port.address();
     }
 
-    public RaftNode<Outcome> node() {
+    public Node<Outcome> node() {
         return member.node();
     }
 

@@ -5,9 +5,9 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.databind.JsonNode;
 
 import io.balsa.examples.matching.machine.ExchangeState;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.member.MemberAddresses;
-import io.balsa.raft.node.Consistency;
+import io.balsa.raft.Consistency;
+import io.balsa.raft.host.MemberAddresses;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.contract.Polling;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.raft.transport.PeerAddress;

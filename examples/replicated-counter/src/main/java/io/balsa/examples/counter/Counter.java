@@ -1,8 +1,8 @@
 package io.balsa.examples.counter;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.node.StateMachine;
-import io.balsa.raft.node.StateView;
+import io.balsa.raft.StateMachine;
+import io.balsa.raft.StateView;
+import io.balsa.raft.model.EntryId;
 
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

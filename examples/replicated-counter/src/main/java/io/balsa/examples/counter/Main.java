@@ -2,9 +2,9 @@ package io.balsa.examples.counter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.raft.member.RaftMember;
-import io.balsa.raft.node.Consistency;
-import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.Consistency;
+import io.balsa.raft.RaftMember;
+import io.balsa.raft.node.Node;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -34,7 +34,7 @@ public final class Main {
         }
     }
 
-    private static String execute(RaftNode<Long> node, Counter counter, String line) {
+    private static String execute(Node<Long> node, Counter counter, String line) {
         try {
             var value =
                     line.isEmpty()

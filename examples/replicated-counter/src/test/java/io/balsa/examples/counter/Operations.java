@@ -2,18 +2,18 @@ package io.balsa.examples.counter;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.MembershipChange.Promote;
-import io.balsa.raft.core.MembershipChange.ReplaceVoters;
-import io.balsa.raft.core.RaftOptions;
-import io.balsa.raft.member.RaftMember;
-import io.balsa.raft.member.RaftMemberBuilder;
-import io.balsa.raft.node.RaftNode;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.RaftMember;
+import io.balsa.raft.RaftMemberBuilder;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.StateMachine;
+import io.balsa.raft.core.ProtocolOptions;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipChange.Promote;
+import io.balsa.raft.model.MembershipChange.ReplaceVoters;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.node.SnapshotOptions;
 import io.balsa.raft.node.SnapshotTransferLimits;
-import io.balsa.raft.node.StateMachine;
 import io.balsa.raft.transport.TransportOptions;
 import io.balsa.tls.Credentials;
 import io.balsa.tls.TlsException;
@@ -35,7 +35,7 @@ final class Operations {
     private Operations() {}
 
     /// Makes `node` the only voter of a new group.
-    static void found(RaftNode<?> node, String address) {
+    static void found(Node<?> node, String address) {
         var self = node.state().member();
         var alone = Membership.ofVoters(new TreeMap<>(Map.of(self, address)));
         node.membership().bootstrap(alone).join();
@@ -43,7 +43,7 @@ final class Operations {
     }
 
     /// Adds a voter as soon as it has caught up.
-    static void add(RaftNode<?> leader, MemberId id, String address) {
+    static void add(Node<?> leader, MemberId id, String address) {
         var membership = leader.membership();
         membership.addLearner(id, address, false).join();
         membership.awaitCaughtUp(id, LAG_ENTRIES_MAX, TIMEOUT, _ -> {}).join();
@@ -51,18 +51,18 @@ final class Operations {
     }
 
     /// Removes a member permanently. Its process can then be stopped.
-    static void remove(RaftNode<?> node, MemberId id) {
+    static void remove(Node<?> node, MemberId id) {
         node.membership().remove(id).join();
     }
 
-    /// Lets the leader serve [io.balsa.raft.node.Consistency#LEASE] reads locally.
-    static RaftOptions leaseReads() {
-        var options = RaftOptions.DEFAULT.withLeaseReads(0.01);
+    /// Lets the leader serve [io.balsa.raft.Consistency#LEASE] reads locally.
+    static ProtocolOptions leaseReads() {
+        var options = ProtocolOptions.DEFAULT.withLeaseReads(0.01);
         return options;
     }
 
     /// Replaces a lost voter with another, unless the membership changes concurrently.
-    static void replace(RaftNode<?> leader, MemberId lost, MemberId replacement, String address) {
+    static void replace(Node<?> leader, MemberId lost, MemberId replacement, String address) {
         var seen = leader.state().effective();
         var voters = new TreeMap<>(seen.membership().addresses());
         voters.keySet().retainAll(seen.membership().voters());
@@ -72,14 +72,14 @@ final class Operations {
     }
 
     /// Whether this member has heard from a leader within the last second.
-    static boolean isFresh(RaftNode<?> node, Counter counter) {
+    static boolean isFresh(Node<?> node, Counter counter) {
         var read = node.readLocal(counter::value).join();
         var isFresh = read.leaderContactAgeNanos() < SECONDS.toNanos(1);
         return isFresh;
     }
 
     /// Waits until this member has applied the entry at `index`, and two other members follow it.
-    static void awaitTwoFollowers(RaftNode<?> node, long index) {
+    static void awaitTwoFollowers(Node<?> node, long index) {
         node.await().applied(index, TIMEOUT).join();
         node.await().until("two followers that keep up", Operations::hasFollowers, TIMEOUT).join();
     }

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Role;
-import io.balsa.raft.member.MemberAddresses;
-import io.balsa.raft.member.RaftMember;
-import io.balsa.raft.node.Consistency;
-import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.Consistency;
+import io.balsa.raft.RaftMember;
+import io.balsa.raft.host.MemberAddresses;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Role;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.testkit.certificate.TestAuthority;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.tls.TlsException;
@@ -86,7 +86,7 @@ class OperationsIT {
         assertThat(node(4).read(Consistency.LEASE, counter(4)::value).join()).isEqualTo(13);
     }
 
-    private RaftNode<Long> node(int id) {
+    private Node<Long> node(int id) {
         return requireNonNull(members.get(id)).node();
     }
 

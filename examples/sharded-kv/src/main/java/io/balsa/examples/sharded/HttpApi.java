@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.RaftException;
+import io.balsa.raft.RaftException;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.PeerAddress;
 
 import org.jspecify.annotations.Nullable;

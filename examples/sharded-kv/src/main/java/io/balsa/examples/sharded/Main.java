@@ -1,6 +1,6 @@
 package io.balsa.examples.sharded;
 
-import io.balsa.raft.core.RaftOptions;
+import io.balsa.raft.core.ProtocolOptions;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ public final class Main {
 
     public static void main(String[] words) throws IOException, InterruptedException {
         switch (words.length == 0 ? "" : words[0] + "/" + words.length) {
-            case "serve/5" -> serve(words, RaftOptions.PRIORITY_MAX);
+            case "serve/5" -> serve(words, ProtocolOptions.PRIORITY_MAX);
             case "serve/6" -> serve(words, Integer.parseInt(words[5]));
             case "get/3" -> {
                 try (var client = new Client(ports(words[1]))) {

@@ -2,10 +2,10 @@ package io.balsa.examples.sharded;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.node.StateDigest;
-import io.balsa.raft.node.StateMachine;
-import io.balsa.raft.node.StateView;
+import io.balsa.raft.StateDigest;
+import io.balsa.raft.StateMachine;
+import io.balsa.raft.StateView;
+import io.balsa.raft.model.EntryId;
 
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

@@ -2,14 +2,14 @@ package io.balsa.examples.sharded;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.host.RaftHost;
-import io.balsa.raft.host.RaftHostBuilder;
-import io.balsa.raft.host.StateMachines;
-import io.balsa.raft.node.Consistency;
-import io.balsa.raft.node.GroupId;
-import io.balsa.raft.node.RaftNode;
-import io.balsa.raft.node.StateMachine;
+import io.balsa.raft.Consistency;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.RaftHost;
+import io.balsa.raft.RaftHostBuilder;
+import io.balsa.raft.StateMachine;
+import io.balsa.raft.StateMachines;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.Node;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -110,7 +110,7 @@ final class ShardedStore implements AutoCloseable {
         return moved;
     }
 
-    private static boolean hasVoterOn(MemberId host, RaftNode<?> node) {
+    private static boolean hasVoterOn(MemberId host, Node<?> node) {
         return node.state().committed().membership().voters().stream()
                 .anyMatch(voter -> RaftHost.hostOf(voter).equals(host));
     }
@@ -133,7 +133,7 @@ final class ShardedStore implements AutoCloseable {
         return node(group).read(Consistency.LINEARIZABLE, () -> shards.of(group).value(key)).join();
     }
 
-    private RaftNode<Boolean> node(GroupId group) {
+    private Node<Boolean> node(GroupId group) {
         return host.node(group).orElseThrow(() -> new NotHereException(group));
     }
 

@@ -2,13 +2,13 @@ package io.balsa.examples.sharded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.RaftOptions;
-import io.balsa.raft.host.RaftHost;
-import io.balsa.raft.host.StateMachines;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.RaftHost;
+import io.balsa.raft.StateMachine;
+import io.balsa.raft.StateMachines;
+import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.log.disk.FileDisk;
-import io.balsa.raft.node.GroupId;
-import io.balsa.raft.node.StateMachine;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.history.Register.Action;
 import io.balsa.raft.testkit.history.Register.Result;
 import io.balsa.raft.testkit.network.FreePorts;
@@ -50,7 +50,7 @@ class MachinesWithFilesIT {
                 .id(id)
                 .hosts(addresses)
                 .dataDirectory(directory.resolve("host-" + id))
-                .options(RaftOptions.DEFAULT.withRetention(0, 0))
+                .options(ProtocolOptions.DEFAULT.withRetention(0, 0))
                 .open();
     }
 

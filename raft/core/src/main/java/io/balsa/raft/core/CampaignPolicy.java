@@ -1,6 +1,10 @@
 package io.balsa.raft.core;
 
-import static io.balsa.raft.core.RaftOptions.PRIORITY_MAX;
+import static io.balsa.raft.core.ProtocolOptions.PRIORITY_MAX;
+
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MembershipStatus;
 
 import java.util.random.RandomGenerator;
 

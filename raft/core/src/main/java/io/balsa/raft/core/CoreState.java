@@ -2,6 +2,14 @@ package io.balsa.raft.core;
 
 import static io.balsa.raft.core.Check.check;
 
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.DiskState;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipEntry;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.SortedMap;
@@ -177,7 +185,13 @@ final class CoreState {
     }
 
     void vote(long term, @Nullable MemberId candidate) {
-        var next = ballot.next(term, candidate);
+        check(term >= ballot.term(), "terms never decrease");
+        check(
+                term > ballot.term()
+                        || ballot.votedFor() == null
+                        || ballot.votedFor().equals(candidate),
+                "one vote per term");
+        var next = new Ballot(term, candidate, ballot.unproven(), ballot.lost());
         if (term > ballot.term()) {
             outbox.forgetAcknowledgements();
         }

@@ -2,6 +2,8 @@ package io.balsa.raft.core;
 
 import static io.balsa.raft.core.Check.check;
 
+import io.balsa.raft.model.Ballot;
+
 import java.util.ArrayDeque;
 
 /// Tracks which prefix of the log is durable while several writes may be in flight.

@@ -1,5 +1,12 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;

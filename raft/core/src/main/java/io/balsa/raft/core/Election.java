@@ -1,5 +1,10 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipStatus;
+
 /// Elections: pre-votes, votes and terms (§5.2, §5.4.1, Raft thesis §9.6).
 final class Election {
     private final CoreState state;

@@ -1,5 +1,11 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.DiskState;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipChange;
+
 import org.jspecify.annotations.Nullable;
 
 /// An input of the core: everything that can happen to a member.
@@ -35,7 +41,7 @@ public sealed interface Event {
     /// A request for a linearizable read. `read` identifies it in effects.
     ///
     /// @param lease whether the leader's lease may confirm it instead of a round of heartbeats.
-    ///   Requires [RaftOptions#clockDriftMax()]; otherwise a quorum confirms it
+    ///   Requires [ProtocolOptions#clockDriftMax()]; otherwise a quorum confirms it
     record ReadRequested(long read, boolean lease) implements Event {}
 
     /// The [Effect.Persist] with this sequence number is durable, as are all earlier ones.
@@ -62,7 +68,7 @@ public sealed interface Event {
     record TransferRequested(long transfer, @Nullable MemberId to) implements Event {}
 
     /// A request to campaign now. Has no effect on a leader or on an ineligible member. With lease
-    /// reads ([RaftOptions#clockDriftMax()]), it also has no effect on a member that has a live
+    /// reads ([ProtocolOptions#clockDriftMax()]), it also has no effect on a member that has a live
     /// leader: use a transfer instead.
     ///
     /// @param preVote whether to run a pre-vote first
@@ -87,7 +93,7 @@ public sealed interface Event {
     record SwitchesSet(Switches switches) implements Event {}
 
     /// A snapshot of this member's state is on its disk. Entries up to it may be purged, except
-    /// those that [RaftOptions#retention()] keeps.
+    /// those that [ProtocolOptions#retention()] keeps.
     record SnapshotSaved(SnapshotMetadata snapshot) implements Event {}
 
     /// A snapshot from the leader of `term` was received and is durable, but not installed yet. The

@@ -1,5 +1,8 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+
 /// When to campaign after the connections to the leader were lost ([Event.Disconnected]), so that
 /// the group need not wait for an election timeout (docs/decisions/0050).
 ///

@@ -1,5 +1,9 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+
 /// Decides which followers count towards a leader's quorum. It isolates followers that lost
 /// acknowledged entries until an operator readmits them. It catches up unproven followers, and then
 /// notifies them that they are proven. [OwnLogTrust] is the follower's side.

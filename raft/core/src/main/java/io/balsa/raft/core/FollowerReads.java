@@ -1,5 +1,7 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.MemberId;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

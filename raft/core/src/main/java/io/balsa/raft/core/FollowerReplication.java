@@ -2,6 +2,9 @@ package io.balsa.raft.core;
 
 import static io.balsa.raft.core.Check.check;
 
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+
 /// Replication on a follower: accepts the leader's log (§5.3).
 final class FollowerReplication {
     private final CoreState state;

@@ -1,5 +1,8 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Role;
+
 import org.jspecify.annotations.Nullable;
 
 /// A follower, with or without a known leader.

@@ -2,6 +2,10 @@ package io.balsa.raft.core;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.model.FollowerProgress;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;

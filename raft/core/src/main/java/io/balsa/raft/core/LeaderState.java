@@ -1,5 +1,10 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.DiskState;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Role;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.SortedMap;

@@ -3,6 +3,9 @@ package io.balsa.raft.core;
 import static java.util.Comparator.comparing;
 import static java.util.Comparator.reverseOrder;
 
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.MemberId;
+
 import org.jspecify.annotations.Nullable;
 
 /// Leadership transfer on the leader (Raft thesis §3.10). It rejects proposals, waits until the

@@ -1,5 +1,9 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipChange;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.SortedMap;

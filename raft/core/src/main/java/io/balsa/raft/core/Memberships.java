@@ -1,5 +1,9 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipEntry;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;

@@ -2,6 +2,10 @@ package io.balsa.raft.core;
 
 import static io.balsa.raft.core.Check.check;
 
+import io.balsa.raft.model.DiskState;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+
 /// The messages between members. Each carries the term of its sender; a pre-vote carries the term
 /// in which the sender would campaign.
 ///

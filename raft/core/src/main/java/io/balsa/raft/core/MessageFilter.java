@@ -1,5 +1,7 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.MemberId;
+
 /// Decides which messages to ignore: those from unknown senders, and those with implausible terms.
 ///
 /// An unknown sender may be a new member whose entry has not arrived here yet, and may even be the

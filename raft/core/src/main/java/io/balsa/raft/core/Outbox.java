@@ -5,6 +5,8 @@ import static io.balsa.raft.core.Check.check;
 import io.balsa.raft.core.Effect.LogChange;
 import io.balsa.raft.core.Effect.Persist;
 import io.balsa.raft.core.Effect.Send;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.MemberId;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,7 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.LogTrust;
+
 /// Tracks whether this member's own votes and acknowledgements count. [FollowerLogTrust] is the
 /// leader's side.
 ///

@@ -1,5 +1,9 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+
 import org.jspecify.annotations.Nullable;
 
 /// The state that a member recovers from disk at startup (Figure 2, "persistent state on all

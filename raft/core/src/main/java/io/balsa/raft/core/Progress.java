@@ -1,6 +1,8 @@
 package io.balsa.raft.core;
 
-import io.balsa.raft.core.FollowerProgress.Phase;
+import io.balsa.raft.model.DiskState;
+import io.balsa.raft.model.FollowerProgress;
+import io.balsa.raft.model.FollowerProgress.Phase;
 
 /// A leader's view of one follower's log, and of what is in flight to it (§5.3, Figure 2
 /// `nextIndex` and `matchIndex`).

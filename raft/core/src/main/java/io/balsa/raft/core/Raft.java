@@ -1,5 +1,16 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.DiskState;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.FollowerProgress;
+import io.balsa.raft.model.LogTrust;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.model.MembershipStatus;
+import io.balsa.raft.model.Role;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;

@@ -3,6 +3,10 @@ package io.balsa.raft.core;
 import static io.balsa.raft.core.Check.check;
 
 import io.balsa.raft.core.Effect.LogChange;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipEntry;
 
 import org.jspecify.annotations.Nullable;
 

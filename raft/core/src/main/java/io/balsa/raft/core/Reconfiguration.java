@@ -1,5 +1,11 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipChange;
+import io.balsa.raft.model.MembershipEntry;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;

@@ -1,5 +1,7 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.MemberId;
+
 import org.jspecify.annotations.Nullable;
 
 /// Why a member rejected a proposal or a read.

@@ -1,5 +1,7 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.MemberId;
+
 /// Replication on the leader: sends followers the entries that they need, within the limits (§5.3).
 final class Replication {
     private final CoreState state;

@@ -1,5 +1,8 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Role;
+
 import org.jspecify.annotations.Nullable;
 
 /// The role of a member, with the state that only this role needs.

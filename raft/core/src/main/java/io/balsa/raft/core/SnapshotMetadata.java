@@ -1,5 +1,8 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MembershipEntry;
+
 /// Describes a snapshot: it contains the state after all entries up to `last`, inclusive (§7).
 ///
 /// @param last the last entry in the snapshot

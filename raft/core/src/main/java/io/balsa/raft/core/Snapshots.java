@@ -1,5 +1,8 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+
 import org.jspecify.annotations.Nullable;
 
 /// Accepts snapshots from the leader, and purges the log (§7).

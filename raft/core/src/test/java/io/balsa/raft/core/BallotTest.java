@@ -2,6 +2,9 @@ package io.balsa.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+
 import org.junit.jupiter.api.Test;
 
 class BallotTest {

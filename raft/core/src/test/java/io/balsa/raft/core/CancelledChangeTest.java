@@ -11,8 +11,12 @@ import static io.balsa.raft.core.LoneMember.TWO;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.MembershipChange.AddVoters;
-import io.balsa.raft.core.MembershipChange.RemoveLearners;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipChange;
+import io.balsa.raft.model.MembershipChange.AddVoters;
+import io.balsa.raft.model.MembershipChange.RemoveLearners;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

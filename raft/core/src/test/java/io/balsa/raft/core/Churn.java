@@ -5,6 +5,12 @@ import static io.balsa.raft.core.ExampleGroups.ids;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipChange;
+import io.balsa.raft.model.Role;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;

@@ -5,6 +5,12 @@ import static io.balsa.raft.core.LoneMember.TIMING;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.model.Role;
+
 import org.junit.jupiter.api.Test;
 
 import java.util.List;

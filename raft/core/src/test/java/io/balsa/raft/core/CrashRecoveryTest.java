@@ -18,6 +18,15 @@ import io.balsa.raft.core.Message.HeartbeatResponse;
 import io.balsa.raft.core.Message.ReadIndex;
 import io.balsa.raft.core.Message.RequestPreVote;
 import io.balsa.raft.core.Message.RequestReadIndex;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipChange;
+import io.balsa.raft.model.MembershipStatus;
+import io.balsa.raft.model.Role;
 
 import org.junit.jupiter.api.Test;
 

@@ -14,6 +14,12 @@ import io.balsa.raft.core.Message.RequestPreVote;
 import io.balsa.raft.core.Message.RequestVote;
 import io.balsa.raft.core.Message.TimeoutNow;
 import io.balsa.raft.core.Message.Vote;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.DiskState;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Role;
 
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,8 @@ package io.balsa.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.model.Ballot;
+
 import org.junit.jupiter.api.Test;
 
 /// Checks what counts as durable when the log changes faster than the disk writes.

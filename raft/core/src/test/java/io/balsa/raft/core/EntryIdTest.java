@@ -3,6 +3,8 @@ package io.balsa.raft.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.raft.model.EntryId;
+
 import org.junit.jupiter.api.Test;
 
 class EntryIdTest {

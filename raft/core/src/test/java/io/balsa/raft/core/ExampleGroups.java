@@ -2,6 +2,15 @@ package io.balsa.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipChange;
+import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.model.Role;
+
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -85,7 +94,8 @@ final class ExampleGroups {
 
     /// A leader of term 2 whose blank entry is on no other member yet.
     static LoneMember elected(double clockDriftMax, MemberId... voters) {
-        var options = new RaftOptions(100, clockDriftMax, RaftOptions.DEFAULT.retention(), 0);
+        var options =
+                new ProtocolOptions(100, clockDriftMax, ProtocolOptions.DEFAULT.retention(), 0);
         var leader = memberOf(options, voters);
         leader.campaign();
         if (voters.length > 1) {
@@ -110,11 +120,12 @@ final class ExampleGroups {
                         List.of(new EntryId(1, 1), new EntryId(2, 2)),
                         2,
                         List.of(entry));
-        return new LoneMember(RaftOptions.DEFAULT, new PersistedState(new Ballot(2, null), log));
+        return new LoneMember(
+                ProtocolOptions.DEFAULT, new PersistedState(new Ballot(2, null), log));
     }
 
     /// A member in term 1 whose only entry, 1/1, holds these voters.
-    static LoneMember memberOf(RaftOptions options, MemberId... voters) {
+    static LoneMember memberOf(ProtocolOptions options, MemberId... voters) {
         var first = new EntryId(1, 1);
         var membership = new MembershipEntry(first, voters(voters));
         var log = new LogSlice(EntryId.NONE, List.of(first), 1, List.of(membership));

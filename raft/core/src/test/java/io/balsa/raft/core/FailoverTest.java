@@ -8,6 +8,10 @@ import static io.balsa.raft.core.LoneMember.TWO;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.Role;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -168,7 +172,7 @@ class FailoverTest {
 
     /// A member in term 1 that has just lost its leader.
     private static LoneMember afterTheLoss(int priority) {
-        var follower = memberOf(RaftOptions.DEFAULT.withPriority(priority), SELF, TWO, THREE);
+        var follower = memberOf(ProtocolOptions.DEFAULT.withPriority(priority), SELF, TWO, THREE);
         loseTheLeader(follower);
         return follower;
     }

@@ -12,6 +12,7 @@ import io.balsa.raft.core.Message.Heartbeat;
 import io.balsa.raft.core.Message.ReadIndex;
 import io.balsa.raft.core.Message.Removed;
 import io.balsa.raft.core.Message.RequestReadIndex;
+import io.balsa.raft.model.Ballot;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,8 @@ package io.balsa.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.model.EntryId;
+
 import org.junit.jupiter.api.Test;
 
 /// Checks how a leader treats proposals that other members forward.

@@ -16,10 +16,12 @@ import static io.balsa.raft.core.LoneMember.TWO;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.ChangeRejection.NoMajorityLeft;
-import io.balsa.raft.core.MembershipChange.AddLearners;
-import io.balsa.raft.core.MembershipChange.Immediate;
-import io.balsa.raft.core.MembershipChange.RemoveVoters;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.ChangeRejection.NoMajorityLeft;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipChange.AddLearners;
+import io.balsa.raft.model.MembershipChange.Immediate;
+import io.balsa.raft.model.MembershipChange.RemoveVoters;
 
 import org.junit.jupiter.api.Test;
 
@@ -93,7 +95,7 @@ class ImmediateChangeTest {
     }
 
     private static LoneMember leaderOf(MemberId... voters) {
-        var leader = memberOf(RaftOptions.DEFAULT, voters);
+        var leader = memberOf(ProtocolOptions.DEFAULT, voters);
         elect(leader, 2);
         respond(leader, TWO, 2);
         return leader;

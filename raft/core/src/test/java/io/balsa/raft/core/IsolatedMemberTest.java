@@ -20,6 +20,12 @@ import io.balsa.raft.core.Message.Removed;
 import io.balsa.raft.core.Message.RequestPreVote;
 import io.balsa.raft.core.Message.RequestVote;
 import io.balsa.raft.core.Message.Vote;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogTrust;
+import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.model.MembershipStatus;
+import io.balsa.raft.model.Role;
 
 import org.junit.jupiter.api.Test;
 

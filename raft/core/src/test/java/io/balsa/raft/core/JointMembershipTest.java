@@ -2,13 +2,16 @@ package io.balsa.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.MembershipChange.AddLearners;
-import io.balsa.raft.core.MembershipChange.AddVoters;
-import io.balsa.raft.core.MembershipChange.Batch;
-import io.balsa.raft.core.MembershipChange.Promote;
-import io.balsa.raft.core.MembershipChange.RemoveLearners;
-import io.balsa.raft.core.MembershipChange.RemoveVoters;
-import io.balsa.raft.core.MembershipChange.ReplaceVoters;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipChange;
+import io.balsa.raft.model.MembershipChange.AddLearners;
+import io.balsa.raft.model.MembershipChange.AddVoters;
+import io.balsa.raft.model.MembershipChange.Batch;
+import io.balsa.raft.model.MembershipChange.Promote;
+import io.balsa.raft.model.MembershipChange.RemoveLearners;
+import io.balsa.raft.model.MembershipChange.RemoveVoters;
+import io.balsa.raft.model.MembershipChange.ReplaceVoters;
 
 import org.junit.jupiter.api.Test;
 

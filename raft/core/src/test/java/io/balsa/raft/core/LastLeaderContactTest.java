@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.core.Message.Heartbeat;
 import io.balsa.raft.core.Message.HeartbeatResponse;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.Role;
 
 import org.junit.jupiter.api.Test;
 

@@ -13,6 +13,8 @@ import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.Heartbeat;
 import io.balsa.raft.core.Message.PreVote;
 import io.balsa.raft.core.Message.Vote;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.Role;
 
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +23,7 @@ class LeaderPriorityTest {
     private static final EntryId FIRST = new EntryId(1, 1);
 
     private static LoneMember withPriority(int priority) {
-        return memberOf(RaftOptions.DEFAULT.withPriority(priority), SELF, TWO, THREE);
+        return memberOf(ProtocolOptions.DEFAULT.withPriority(priority), SELF, TWO, THREE);
     }
 
     @Test
@@ -54,7 +56,7 @@ class LeaderPriorityTest {
 
     @Test
     void aMemberWithPriorityZeroDoesNotCampaignWhenItBootstraps() {
-        var member = new LoneMember(RaftOptions.DEFAULT.withPriority(0), PersistedState.NONE);
+        var member = new LoneMember(ProtocolOptions.DEFAULT.withPriority(0), PersistedState.NONE);
 
         member.step(new Event.Bootstrapped(ExampleGroups.voters(SELF, TWO, THREE)));
 
@@ -63,7 +65,7 @@ class LeaderPriorityTest {
 
     @Test
     void theOnlyVoterLeadsEvenWithPriorityZero() {
-        var options = RaftOptions.DEFAULT.withPriority(0);
+        var options = ProtocolOptions.DEFAULT.withPriority(0);
         var fresh = new LoneMember(options, PersistedState.NONE);
         var restarted = memberOf(options, SELF);
 
@@ -76,7 +78,7 @@ class LeaderPriorityTest {
 
     @Test
     void oneOfTwoVotersDoesNotLeadWithPriorityZero() {
-        var member = memberOf(RaftOptions.DEFAULT.withPriority(0), SELF, TWO);
+        var member = memberOf(ProtocolOptions.DEFAULT.withPriority(0), SELF, TWO);
 
         member.campaign();
         member.receive(TWO, new PreVote(2, true, false, FIRST));

@@ -20,8 +20,13 @@ import static io.balsa.raft.core.LoneMember.TWO;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.MembershipChange.AddLearners;
 import io.balsa.raft.core.Message.Appended;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.DiskState;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipChange;
+import io.balsa.raft.model.MembershipChange.AddLearners;
 
 import org.junit.jupiter.api.Test;
 
@@ -63,7 +68,8 @@ class LearnerCatchUpTest {
 
     @Test
     void arePromotedOnlyAfterADelayWithoutAnInterruption() {
-        var leader = memberOf(RaftOptions.DEFAULT.withPromotionDelayNanos(500), SELF, TWO, THREE);
+        var leader =
+                memberOf(ProtocolOptions.DEFAULT.withPromotionDelayNanos(500), SELF, TWO, THREE);
         elect(leader, 2);
         respond(leader, TWO, 2);
         change(leader, new AddLearners(at(FOUR), true));

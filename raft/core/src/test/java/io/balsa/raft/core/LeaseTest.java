@@ -11,6 +11,7 @@ import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.Conflict;
 import io.balsa.raft.core.Message.Heartbeat;
 import io.balsa.raft.core.Message.HeartbeatResponse;
+import io.balsa.raft.model.EntryId;
 
 import org.junit.jupiter.api.Test;
 

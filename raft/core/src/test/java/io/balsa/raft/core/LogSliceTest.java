@@ -3,6 +3,9 @@ package io.balsa.raft.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+
 import org.junit.jupiter.api.Test;
 
 import java.util.List;

@@ -2,6 +2,13 @@ package io.balsa.raft.core;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipEntry;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -32,7 +39,7 @@ final class LoneMember {
                                         new EntryId(terms[0], 1), Membership.ofVoters(addresses)));
         var log = slice(EntryId.NONE, terms);
         this(
-                RaftOptions.DEFAULT,
+                ProtocolOptions.DEFAULT,
                 new PersistedState(
                         ballot,
                         new LogSlice(
@@ -40,7 +47,7 @@ final class LoneMember {
     }
 
     /// A member that restores `state` from its disk. Its entries have 10 bytes each.
-    LoneMember(RaftOptions options, PersistedState state) {
+    LoneMember(ProtocolOptions options, PersistedState state) {
         var config = new RaftConfig(SELF, TIMING, Limits.DEFAULT, options);
         raft = new Raft(config, state, _ -> 10, TraceCluster.random(SELF));
         raft.start(0);

@@ -8,14 +8,18 @@ import static io.balsa.raft.core.LoneMember.TWO;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.MembershipChange.AddLearners;
-import io.balsa.raft.core.MembershipChange.AddVoters;
-import io.balsa.raft.core.MembershipChange.Batch;
-import io.balsa.raft.core.MembershipChange.Promote;
-import io.balsa.raft.core.MembershipChange.RemoveLearners;
-import io.balsa.raft.core.MembershipChange.RemoveVoters;
-import io.balsa.raft.core.MembershipChange.ReplaceVoters;
-import io.balsa.raft.core.MembershipChange.SetAddress;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipChange;
+import io.balsa.raft.model.MembershipChange.AddLearners;
+import io.balsa.raft.model.MembershipChange.AddVoters;
+import io.balsa.raft.model.MembershipChange.Batch;
+import io.balsa.raft.model.MembershipChange.Promote;
+import io.balsa.raft.model.MembershipChange.RemoveLearners;
+import io.balsa.raft.model.MembershipChange.RemoveVoters;
+import io.balsa.raft.model.MembershipChange.ReplaceVoters;
+import io.balsa.raft.model.MembershipChange.SetAddress;
 
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

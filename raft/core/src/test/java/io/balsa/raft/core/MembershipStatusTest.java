@@ -7,6 +7,10 @@ import static io.balsa.raft.core.LoneMember.TWO;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipStatus;
+
 import org.junit.jupiter.api.Test;
 
 import java.util.List;

@@ -2,6 +2,12 @@ package io.balsa.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipEntry;
+
 import org.junit.jupiter.api.Test;
 
 import java.util.List;

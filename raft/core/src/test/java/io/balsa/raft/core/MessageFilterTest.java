@@ -12,6 +12,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.core.Message.AppendEntries;
 import io.balsa.raft.core.Message.Heartbeat;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipChange;
+import io.balsa.raft.model.MembershipEntry;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

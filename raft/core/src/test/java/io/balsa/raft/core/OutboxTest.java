@@ -3,6 +3,9 @@ package io.balsa.raft.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+
 import org.junit.jupiter.api.Test;
 
 class OutboxTest {
@@ -11,7 +14,10 @@ class OutboxTest {
     private final CoreState state =
             new CoreState(
                     new RaftConfig(
-                            MemberId.of(1), LoneMember.TIMING, Limits.DEFAULT, RaftOptions.DEFAULT),
+                            MemberId.of(1),
+                            LoneMember.TIMING,
+                            Limits.DEFAULT,
+                            ProtocolOptions.DEFAULT),
                     PersistedState.NONE,
                     _ -> 10,
                     TraceCluster.random(MemberId.of(1)));

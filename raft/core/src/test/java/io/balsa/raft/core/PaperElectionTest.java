@@ -15,6 +15,11 @@ import io.balsa.raft.core.Message.HeartbeatResponse;
 import io.balsa.raft.core.Message.PreVote;
 import io.balsa.raft.core.Message.RequestVote;
 import io.balsa.raft.core.Message.Vote;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.Role;
 
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

@@ -17,12 +17,17 @@ import static io.balsa.raft.core.LoneMember.TWO;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.MembershipChange.AddLearners;
 import io.balsa.raft.core.Message.AppendEntries;
 import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.PreVote;
 import io.balsa.raft.core.Message.RequestPreVote;
 import io.balsa.raft.core.Message.TimeoutNow;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipChange;
+import io.balsa.raft.model.MembershipChange.AddLearners;
+import io.balsa.raft.model.MembershipStatus;
+import io.balsa.raft.model.Role;
 
 import org.junit.jupiter.api.Test;
 

@@ -18,15 +18,22 @@ import static io.balsa.raft.core.LoneMember.slice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.MembershipChange.AddLearners;
-import io.balsa.raft.core.MembershipChange.AddVoters;
-import io.balsa.raft.core.MembershipChange.RemoveVoters;
 import io.balsa.raft.core.Message.AppendEntries;
 import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.Heartbeat;
 import io.balsa.raft.core.Message.HeartbeatResponse;
 import io.balsa.raft.core.Message.PreVote;
 import io.balsa.raft.core.Message.RequestPreVote;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MembershipChange;
+import io.balsa.raft.model.MembershipChange.AddLearners;
+import io.balsa.raft.model.MembershipChange.AddVoters;
+import io.balsa.raft.model.MembershipChange.RemoveVoters;
+import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.model.Role;
 
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

@@ -12,7 +12,6 @@ import static io.balsa.raft.core.LoneMember.TWO;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.MembershipChange.RemoveVoters;
 import io.balsa.raft.core.Message.AppendEntries;
 import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.Heartbeat;
@@ -21,6 +20,12 @@ import io.balsa.raft.core.Message.Removed;
 import io.balsa.raft.core.Message.RequestPreVote;
 import io.balsa.raft.core.Message.RequestVote;
 import io.balsa.raft.core.Message.TimeoutNow;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipChange.RemoveVoters;
+import io.balsa.raft.model.MembershipStatus;
+import io.balsa.raft.model.Role;
 
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

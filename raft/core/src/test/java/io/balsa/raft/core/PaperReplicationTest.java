@@ -11,6 +11,8 @@ import io.balsa.raft.core.Message.AppendEntries;
 import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.Conflict;
 import io.balsa.raft.core.Message.Heartbeat;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
 
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

@@ -14,6 +14,11 @@ import io.balsa.raft.core.Message.RequestPreVote;
 import io.balsa.raft.core.Message.RequestVote;
 import io.balsa.raft.core.Message.TimeoutNow;
 import io.balsa.raft.core.Message.Vote;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Role;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Nested;

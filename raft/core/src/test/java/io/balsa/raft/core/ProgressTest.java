@@ -9,11 +9,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.FollowerProgress.Phase;
 import io.balsa.raft.core.Message.AppendEntries;
 import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.Conflict;
 import io.balsa.raft.core.Message.HeartbeatResponse;
+import io.balsa.raft.model.DiskState;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.FollowerProgress;
+import io.balsa.raft.model.FollowerProgress.Phase;
+import io.balsa.raft.model.MemberId;
 
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.raft.core.Message.AppendEntries;
 import io.balsa.raft.core.Message.Appended;
-import io.balsa.raft.core.RaftOptions.Retention;
+import io.balsa.raft.core.ProtocolOptions.Retention;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipEntry;
 
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +36,7 @@ class PurgeTest {
     /// A follower of member 2 in term 2 with ten committed entries of ten bytes each.
     private static LoneMember memberThatKeeps(Retention retention) {
         var log = slice(EntryId.NONE, 1, 2, 2, 2, 2, 2, 2, 2, 2, 2);
-        var options = new RaftOptions(100, RaftOptions.NO_LEASE, retention, 0);
+        var options = new ProtocolOptions(100, ProtocolOptions.NO_LEASE, retention, 0);
         var member =
                 new LoneMember(
                         options,
@@ -162,7 +168,7 @@ class PurgeTest {
         var later = membership(new EntryId(3, 8), 1, 2, 3, 4);
         var member =
                 new LoneMember(
-                        RaftOptions.DEFAULT,
+                        ProtocolOptions.DEFAULT,
                         new PersistedState(
                                 new Ballot(3, null),
                                 new LogSlice(log.previous(), log.termStarts(), 8, List.of(later)),
@@ -185,7 +191,7 @@ class PurgeTest {
         var later = membership(new EntryId(3, 8), 1, 2, 3, 4);
         var member =
                 new LoneMember(
-                        new RaftOptions(100, RaftOptions.NO_LEASE, new Retention(0, 0), 0),
+                        new ProtocolOptions(100, ProtocolOptions.NO_LEASE, new Retention(0, 0), 0),
                         new PersistedState(
                                 new Ballot(3, null),
                                 new LogSlice(log.previous(), log.termStarts(), 8, List.of(later)),
@@ -206,7 +212,7 @@ class PurgeTest {
         var settled = membership(new EntryId(3, 8), 1, 2);
         var member =
                 new LoneMember(
-                        new RaftOptions(100, RaftOptions.NO_LEASE, new Retention(0, 0), 0),
+                        new ProtocolOptions(100, ProtocolOptions.NO_LEASE, new Retention(0, 0), 0),
                         new PersistedState(
                                 new Ballot(3, null),
                                 new LogSlice(log.previous(), log.termStarts(), 8, List.of(settled)),
@@ -223,7 +229,7 @@ class PurgeTest {
     void rejectsALogThatEndsBeforeWhatWasApplied() {
         assertThatThrownBy(() ->
                         new LoneMember(
-                                RaftOptions.DEFAULT,
+                                ProtocolOptions.DEFAULT,
                                 new PersistedState(
                                         new Ballot(3, null),
                                         slice(new EntryId(2, 6), 2, 3),
@@ -236,7 +242,7 @@ class PurgeTest {
     void rejectsALogThatBeginsAfterItsSnapshot() {
         assertThatThrownBy(() ->
                         new LoneMember(
-                                RaftOptions.DEFAULT,
+                                ProtocolOptions.DEFAULT,
                                 new PersistedState(
                                         new Ballot(3, null),
                                         slice(new EntryId(2, 8), 2, 3),

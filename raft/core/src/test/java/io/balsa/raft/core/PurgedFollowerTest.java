@@ -15,6 +15,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.HeartbeatResponse;
+import io.balsa.raft.model.DiskState;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MembershipChange;
+import io.balsa.raft.model.MembershipEntry;
 
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +26,8 @@ import org.junit.jupiter.api.Test;
 class PurgedFollowerTest {
     private final LoneMember leader =
             memberOf(
-                    new RaftOptions(100, RaftOptions.NO_LEASE, new RaftOptions.Retention(0, 0), 0),
+                    new ProtocolOptions(
+                            100, ProtocolOptions.NO_LEASE, new ProtocolOptions.Retention(0, 0), 0),
                     SELF,
                     TWO,
                     THREE);

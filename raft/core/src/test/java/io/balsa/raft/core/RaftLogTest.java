@@ -5,6 +5,11 @@ import static io.balsa.raft.core.LoneMember.SELF;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MembershipEntry;
+
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;

@@ -7,6 +7,9 @@ import static io.balsa.raft.core.LoneMember.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.core.Message.Heartbeat;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.EntryId;
 
 import org.junit.jupiter.api.Test;
 

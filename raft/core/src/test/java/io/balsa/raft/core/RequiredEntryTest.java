@@ -12,6 +12,8 @@ import io.balsa.raft.core.Message.PreVote;
 import io.balsa.raft.core.Message.RequestPreVote;
 import io.balsa.raft.core.Message.RequestVote;
 import io.balsa.raft.core.Message.Vote;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
 
 import org.junit.jupiter.api.Test;
 

@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.TimeoutNow;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipChange;
 
 import org.junit.jupiter.api.Test;
 

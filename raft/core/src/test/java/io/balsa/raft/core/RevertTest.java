@@ -14,6 +14,10 @@ import io.balsa.raft.core.Message.HeartbeatResponse;
 import io.balsa.raft.core.Message.Isolate;
 import io.balsa.raft.core.Message.Isolated;
 import io.balsa.raft.core.Message.Readmit;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,5 +1,8 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipChange;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

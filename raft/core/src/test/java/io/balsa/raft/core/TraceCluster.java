@@ -2,6 +2,9 @@ package io.balsa.raft.core;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,8 +27,8 @@ final class TraceCluster {
     private final SortedMap<MemberId, Integer> priorities = new TreeMap<>();
     private final StringBuilder output = new StringBuilder();
     private Limits limits = Limits.DEFAULT;
-    private RaftOptions.Retention retention = RaftOptions.Retention.DEFAULT;
-    private double drift = RaftOptions.NO_LEASE;
+    private ProtocolOptions.Retention retention = ProtocolOptions.Retention.DEFAULT;
+    private double drift = ProtocolOptions.NO_LEASE;
     private long now;
     private boolean isQuiet;
     private Set<MemberId> apart = new TreeSet<>();
@@ -64,7 +67,7 @@ final class TraceCluster {
 
     /// Keeps this many entries that a snapshot covers.
     void keep(long entries) {
-        retention = new RaftOptions.Retention(entries, 1 << 20);
+        retention = new ProtocolOptions.Retention(entries, 1 << 20);
     }
 
     /// The clock rates of members may differ by one percent, so leaders may serve lease reads.
@@ -227,8 +230,8 @@ final class TraceCluster {
 
     RaftConfig config(MemberId id) {
         var options =
-                new RaftOptions(
-                        priorities.getOrDefault(id, RaftOptions.DEFAULT.priority()),
+                new ProtocolOptions(
+                        priorities.getOrDefault(id, ProtocolOptions.DEFAULT.priority()),
                         drift,
                         retention,
                         PROMOTION_LAG_ENTRIES_MAX);

@@ -2,6 +2,10 @@ package io.balsa.raft.core;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;

@@ -1,5 +1,9 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.DiskState;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+
 import java.util.List;
 import java.util.Locale;
 

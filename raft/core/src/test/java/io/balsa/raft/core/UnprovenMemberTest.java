@@ -16,6 +16,9 @@ import io.balsa.raft.core.Message.PreVote;
 import io.balsa.raft.core.Message.Proven;
 import io.balsa.raft.core.Message.RequestVote;
 import io.balsa.raft.core.Message.Vote;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.Role;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,7 +1,7 @@
 package io.balsa.raft.rocksdb;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.log.Entry;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.spi.Entry;
 
 import java.nio.ByteBuffer;
 

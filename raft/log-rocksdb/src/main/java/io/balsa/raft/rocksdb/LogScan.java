@@ -1,13 +1,13 @@
 package io.balsa.raft.rocksdb;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.LogSlice;
-import io.balsa.raft.core.MembershipEntry;
-import io.balsa.raft.log.CorruptLogException;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.EntrySizeTable;
 import io.balsa.raft.log.MembershipFormat;
-import io.balsa.raft.log.RecoveredLog;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.spi.CorruptLogException;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.EntrySizeTable;
+import io.balsa.raft.spi.RecoveredLog;
 
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;

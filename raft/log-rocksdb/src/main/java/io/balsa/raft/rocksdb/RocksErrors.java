@@ -1,6 +1,6 @@
 package io.balsa.raft.rocksdb;
 
-import io.balsa.raft.log.CorruptLogException;
+import io.balsa.raft.spi.CorruptLogException;
 
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;

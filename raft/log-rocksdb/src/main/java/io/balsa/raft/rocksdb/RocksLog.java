@@ -4,13 +4,13 @@ import static io.balsa.raft.core.Check.check;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.log.CorruptLogException;
-import io.balsa.raft.log.DiskFullException;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogStore;
-import io.balsa.raft.log.LogWrite;
-import io.balsa.raft.log.RecoveredLog;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.spi.CorruptLogException;
+import io.balsa.raft.spi.DiskFullException;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogStore;
+import io.balsa.raft.spi.LogWrite;
+import io.balsa.raft.spi.RecoveredLog;
 
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;

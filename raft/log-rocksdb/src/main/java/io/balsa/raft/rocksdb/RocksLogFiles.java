@@ -2,13 +2,13 @@ package io.balsa.raft.rocksdb;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
-import io.balsa.raft.core.Ballot;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.log.CorruptLogException;
-import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.segment.UnusableMarkerFile;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.spi.CorruptLogException;
+import io.balsa.raft.spi.LogStore;
 
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;

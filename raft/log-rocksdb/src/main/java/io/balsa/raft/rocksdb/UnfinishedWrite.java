@@ -6,7 +6,7 @@ import static java.nio.channels.FileChannel.MapMode.READ_ONLY;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.balsa.raft.log.CorruptLogException;
+import io.balsa.raft.spi.CorruptLogException;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogWrite;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogWrite;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

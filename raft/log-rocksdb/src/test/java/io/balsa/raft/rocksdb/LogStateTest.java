@@ -3,8 +3,8 @@ package io.balsa.raft.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.raft.core.Ballot;
-import io.balsa.raft.core.EntryId;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
 
 import org.junit.jupiter.api.Test;
 

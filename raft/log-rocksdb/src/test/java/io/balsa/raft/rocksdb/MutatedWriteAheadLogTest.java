@@ -2,11 +2,11 @@ package io.balsa.raft.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.Ballot;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.log.CorruptLogException;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogWrite;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.spi.CorruptLogException;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogWrite;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

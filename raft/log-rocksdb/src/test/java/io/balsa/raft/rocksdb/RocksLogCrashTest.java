@@ -1,6 +1,6 @@
 package io.balsa.raft.rocksdb;
 
-import io.balsa.raft.log.LogStore;
+import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.testkit.contract.LogDirectoryCrashContract;
 
 import java.io.IOException;

@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.raft.core.Ballot;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.log.CorruptLogException;
-import io.balsa.raft.log.DiskFullException;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogStore;
-import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.spi.CorruptLogException;
+import io.balsa.raft.spi.DiskFullException;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogStore;
+import io.balsa.raft.spi.LogWrite;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.balsa.raft.rocksdb;
 
 import io.balsa.raft.log.CheckedLogStore;
-import io.balsa.raft.log.LogStore;
+import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.testkit.contract.LogStoreContract;
 
 import org.junit.jupiter.api.io.TempDir;

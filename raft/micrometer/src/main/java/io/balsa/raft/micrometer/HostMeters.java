@@ -1,7 +1,7 @@
 package io.balsa.raft.micrometer;
 
-import io.balsa.raft.host.HostStatus;
-import io.balsa.raft.host.RaftHost;
+import io.balsa.raft.HostStatus;
+import io.balsa.raft.RaftHost;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.metrics.RaftCounters;
 import io.micrometer.core.instrument.Clock;

@@ -2,12 +2,12 @@ package io.balsa.raft.micrometer;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.RaftNode;
-import io.balsa.raft.node.RaftState;
-import io.balsa.raft.node.RaftState.FollowerStatus;
-import io.balsa.raft.node.RaftState.SnapshotTransfer;
-import io.balsa.raft.node.Subscription;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.RaftState.FollowerStatus;
+import io.balsa.raft.RaftState.SnapshotTransfer;
+import io.balsa.raft.Subscription;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.node.metrics.EntryStage;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -65,12 +65,12 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
                             BaseUnits.BYTES,
                             (_, follower) -> ofSnapshot(follower, SnapshotTransfer::bytes)));
 
-    private final RaftNode<?> node;
+    private final Node<?> node;
     private final Tags tags;
     private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
     /// @param tags tags for every meter, for example the name of the group
-    public RaftMeters(RaftNode<?> node, Tags tags) {
+    public RaftMeters(Node<?> node, Tags tags) {
         this.node = node;
         this.tags = tags.and("member", node.state().member().toString());
     }

@@ -1,10 +1,10 @@
 package io.balsa.raft.micrometer;
 
-import io.balsa.raft.core.DiskState;
-import io.balsa.raft.core.Role;
-import io.balsa.raft.node.RaftNode;
-import io.balsa.raft.node.RaftState;
-import io.balsa.raft.node.RaftState.LogState;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.RaftState.LogState;
+import io.balsa.raft.model.DiskState;
+import io.balsa.raft.model.Role;
+import io.balsa.raft.node.Node;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -69,7 +69,7 @@ final class StateMeters {
                 "raft.log." + name, what, "index", state -> value.applyAsDouble(state.log()));
     }
 
-    static void bind(RaftNode<?> node, Tags tags, MeterRegistry registry) {
+    static void bind(Node<?> node, Tags tags, MeterRegistry registry) {
         for (var value : VALUES) {
             Gauge.builder(value.name, node, member -> value.value.applyAsDouble(member.state()))
                     .description(value.what)

@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.Role;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.RaftState;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.MemoryLog;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.Role;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.RaftState;
-import io.balsa.raft.node.Transport;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.ThreadRuntime;
 import io.micrometer.core.instrument.FunctionTimer;
@@ -45,20 +45,20 @@ class RaftMetersTest {
 
     private final FunctionCalls network = new FunctionCalls();
 
-    @AutoClose private final RaftNode<Integer> node = start(ONE, alone());
+    @AutoClose private final Node<Integer> node = start(ONE, alone());
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
     @AutoClose
     @SuppressWarnings("UnusedVariable") // JUnit closes it.
     private final RaftMeters meters = bind(node, registry);
 
-    private static RaftMeters bind(RaftNode<?> node, MeterRegistry registry) {
+    private static RaftMeters bind(Node<?> node, MeterRegistry registry) {
         var meters = new RaftMeters(node, Tags.of("group", "orders"));
         meters.bindTo(registry);
         return meters;
     }
 
-    private RaftNode<Integer> start(MemberId member, @Nullable Membership bootstrap) {
+    private Node<Integer> start(MemberId member, @Nullable Membership bootstrap) {
         var environment =
                 new RaftSetup.Environment(
                         new ThreadRuntime("member-" + member),
@@ -69,7 +69,7 @@ class RaftMetersTest {
         var setup =
                 RaftSetup.<Integer>of(
                         member, TIMING, bootstrap, environment, (_, command) -> command.limit());
-        return RaftNode.start(setup.withNodeLimits(NodeLimits.DEFAULT.withCommandBytesMax(100)));
+        return Node.start(setup.withNodeLimits(NodeLimits.DEFAULT.withCommandBytesMax(100)));
     }
 
     private static Membership alone() {
@@ -216,10 +216,10 @@ class RaftMetersTest {
 
     /// A network in this process: to send a message is to call its receiver.
     private static final class FunctionCalls {
-        private final Map<MemberId, Transport.Receiver> receivers = new ConcurrentHashMap<>();
+        private final Map<MemberId, PeerTransport.Receiver> receivers = new ConcurrentHashMap<>();
 
-        Transport of(MemberId self) {
-            return new Transport() {
+        PeerTransport of(MemberId self) {
+            return new PeerTransport() {
                 @Override
                 public Link join(GroupId group, Receiver receiver) {
                     receivers.put(self, receiver);
@@ -231,8 +231,8 @@ class RaftMetersTest {
             };
         }
 
-        private Transport.Link linkOf(MemberId self) {
-            return new Transport.Link() {
+        private PeerTransport.Link linkOf(MemberId self) {
+            return new PeerTransport.Link() {
                 @Override
                 public void send(MemberId to, PeerMessage message) {
                     var receiver = receivers.get(to);

@@ -4,10 +4,10 @@ import static io.balsa.raft.testkit.contract.Polling.until;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.Transport.Link;
+import io.balsa.raft.node.PeerTransport.Link;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.testkit.contract.NetworkFaultsContract;
 import io.balsa.raft.testkit.network.LoopbackNetwork;

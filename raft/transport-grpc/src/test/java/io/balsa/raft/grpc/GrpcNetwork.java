@@ -1,6 +1,6 @@
 package io.balsa.raft.grpc;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.network.FaultProxy;
 import io.balsa.raft.testkit.network.LoopbackNetwork;
 import io.balsa.raft.transport.Identity;

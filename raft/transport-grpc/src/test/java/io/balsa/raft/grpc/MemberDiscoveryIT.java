@@ -2,8 +2,8 @@ package io.balsa.raft.grpc;
 
 import static io.balsa.raft.testkit.contract.Polling.until;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.testkit.network.Mailbox;
 import io.balsa.raft.transport.Identity;

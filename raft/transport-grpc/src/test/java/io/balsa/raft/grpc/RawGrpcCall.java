@@ -2,7 +2,7 @@ package io.balsa.raft.grpc;
 
 import static io.balsa.raft.testkit.contract.Polling.until;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.protocol.OutboundFrame;
 import io.balsa.raft.transport.v1.Wire;

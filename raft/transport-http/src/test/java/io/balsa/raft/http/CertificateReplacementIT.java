@@ -8,9 +8,9 @@ import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.GroupId;
-import io.balsa.raft.node.Transport.Link;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.PeerTransport.Link;
 import io.balsa.raft.testkit.certificate.TestAuthority;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.testkit.network.LoopbackNetwork;

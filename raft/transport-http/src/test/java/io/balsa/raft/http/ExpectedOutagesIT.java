@@ -2,7 +2,7 @@ package io.balsa.raft.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.TransportOptions;

@@ -2,7 +2,7 @@ package io.balsa.raft.http;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.network.LoopbackNetwork;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.PeerAddress;

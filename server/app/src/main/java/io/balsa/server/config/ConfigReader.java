@@ -1,7 +1,7 @@
 package io.balsa.server.config;
 
 import io.balsa.kv.store.model.MemberAttributes;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.config.ServerConfig.Http;
 import io.balsa.server.config.ServerConfig.Metrics;
 import io.balsa.server.config.ServerConfig.Node;

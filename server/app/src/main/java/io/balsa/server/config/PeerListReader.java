@@ -1,6 +1,6 @@
 package io.balsa.server.config;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.config.ServerConfig.Node;
 import io.balsa.server.config.ServerConfig.Peer;
 import io.balsa.server.config.Settings.Bounds;

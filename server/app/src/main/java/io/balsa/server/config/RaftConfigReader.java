@@ -4,8 +4,8 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.raft.core.Limits;
-import io.balsa.raft.core.RaftOptions;
-import io.balsa.raft.core.RaftOptions.Retention;
+import io.balsa.raft.core.ProtocolOptions;
+import io.balsa.raft.core.ProtocolOptions.Retention;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.server.config.ServerConfig.LeadershipTransfer;
@@ -101,8 +101,8 @@ final class RaftConfigReader {
                 LimitConfigReader.commandBytes(defaults.uncommittedBytesMax()));
     }
 
-    private RaftOptions options() {
-        var defaults = RaftOptions.DEFAULT;
+    private ProtocolOptions options() {
+        var defaults = ProtocolOptions.DEFAULT;
         var priority =
                 settings.number(
                         "raft.priority",
@@ -114,9 +114,9 @@ final class RaftConfigReader {
                 new Retention(
                         natural("log_retention_entries", defaults.retention().entriesMax()),
                         natural("log_retention_bytes", defaults.retention().bytesMax()));
-        return new RaftOptions(
+        return new ProtocolOptions(
                 (int) priority,
-                hasLease ? drift : RaftOptions.NO_LEASE,
+                hasLease ? drift : ProtocolOptions.NO_LEASE,
                 retention,
                 natural("promotion_lag_entries_max", defaults.promotionLagEntriesMax()));
     }

@@ -4,9 +4,9 @@ import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.KvLimits;
 import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.kv.store.model.Quota;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.RaftOptions;
+import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Timing;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.SnapshotOptions;
 import io.balsa.raft.transport.SharedSecret;
@@ -202,7 +202,7 @@ public record ServerConfig(
     public record Raft(
             Timing timing,
             io.balsa.raft.core.Limits limits,
-            RaftOptions options,
+            ProtocolOptions options,
             int segmentBytes,
             PeerProtocol peerProtocol,
             LeadershipTransfer leadershipTransfer,

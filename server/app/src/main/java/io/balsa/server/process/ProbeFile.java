@@ -4,8 +4,8 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.DSYNC;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.spi.DiskFullException;
 import io.balsa.server.service.health.DiskProbe;
 
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.balsa.server.startup;
 
-import io.balsa.raft.core.Membership;
+import io.balsa.raft.model.Membership;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.api.admin.AdminService;
 import io.balsa.server.api.admin.DebugService;

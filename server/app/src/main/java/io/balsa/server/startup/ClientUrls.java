@@ -1,8 +1,8 @@
 package io.balsa.server.startup;
 
 import io.balsa.kv.store.model.MemberAttributes;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
 import io.balsa.raft.transport.PeerAddress;
 import io.balsa.server.config.Listener;
 import io.balsa.server.config.ServerConfig;

@@ -2,7 +2,7 @@ package io.balsa.server.startup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.codec.Sha256;
 

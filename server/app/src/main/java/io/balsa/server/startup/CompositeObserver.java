@@ -1,15 +1,15 @@
 package io.balsa.server.startup;
 
 import io.balsa.raft.core.Effect;
-import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.Event;
-import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.Entry;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.SnapshotMerge;
 import io.balsa.raft.node.metrics.SnapshotSave;
 import io.balsa.raft.node.metrics.TransferStep;
+import io.balsa.raft.spi.Entry;
 
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.balsa.server.startup;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.Identity;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.Peer;

@@ -2,9 +2,6 @@ package io.balsa.server.startup;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
-import io.balsa.raft.log.CorruptLogException;
-import io.balsa.raft.log.LogStore;
-import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.LogFiles;
@@ -12,6 +9,9 @@ import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.rocksdb.RocksLibrary;
 import io.balsa.raft.rocksdb.RocksLogFiles;
+import io.balsa.raft.spi.CorruptLogException;
+import io.balsa.raft.spi.LogStore;
+import io.balsa.raft.spi.LogWrite;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.LogKind;
 import io.balsa.server.startup.directory.LogLocation;

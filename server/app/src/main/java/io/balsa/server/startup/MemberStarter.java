@@ -4,8 +4,8 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.model.LazyResult;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.model.Membership;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.transport.TransportTiming;
 import io.balsa.server.api.etcd.WatchResponses;

@@ -8,9 +8,9 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.raft.core.MemberId;
 import io.balsa.raft.grpc.GrpcProtocol;
 import io.balsa.raft.http.HttpProtocol;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.PeerAddress;

@@ -1,9 +1,9 @@
 package io.balsa.server.startup;
 
-import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.transport.Identity;
 import io.balsa.server.config.Listener;
 import io.balsa.server.config.ServerConfig;

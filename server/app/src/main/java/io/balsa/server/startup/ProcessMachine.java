@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.socket.SocketTransport;

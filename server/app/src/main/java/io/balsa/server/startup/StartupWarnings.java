@@ -1,8 +1,8 @@
 package io.balsa.server.startup;
 
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.node.RaftNode;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.node.Node;
 import io.balsa.server.config.ListenUrl;
 import io.balsa.server.config.Listener;
 import io.balsa.server.config.Listener.Purpose;
@@ -49,7 +49,7 @@ public final class StartupWarnings {
 
     private StartupWarnings() {}
 
-    public static void logAll(ServerConfig config, RaftNode<?> node) {
+    public static void logAll(ServerConfig config, Node<?> node) {
         plaintext(config).forEach(LOG::warn);
         unauthenticatedPeers(config).forEach(LOG::warn);
         clientsAsPeers(config).ifPresent(LOG::warn);

@@ -1,9 +1,9 @@
 package io.balsa.server.startup;
 
-import io.balsa.raft.log.CorruptLogException;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.server.config.ServerConfig.LogKind;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.startup.directory.Subdirectories;

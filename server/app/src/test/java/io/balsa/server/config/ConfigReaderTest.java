@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Timing;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.service.membership.Address;
 
 import org.junit.jupiter.api.Test;

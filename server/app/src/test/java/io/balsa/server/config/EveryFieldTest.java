@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.raft.core.Limits;
-import io.balsa.raft.core.RaftOptions;
+import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.node.MergePolicy;
@@ -69,7 +69,8 @@ class EveryFieldTest {
                         new Raft(
                                 new Timing(500_000_000, 3_000_000_000L, 3_500_000_000L),
                                 limits(300, 2000, 1),
-                                new RaftOptions(7, 0.05, new RaftOptions.Retention(0, 9), 8),
+                                new ProtocolOptions(
+                                        7, 0.05, new ProtocolOptions.Retention(0, 9), 8),
                                 1052672,
                                 PeerProtocol.HTTP,
                                 new LeadershipTransfer(false, 10_000_000),
@@ -229,7 +230,7 @@ class EveryFieldTest {
 
         var second = 1_000_000_000L;
         assertThat(config.raft().limits()).isEqualTo(limits(4_096, 1 << 20, 128));
-        assertThat(config.raft().options()).isEqualTo(RaftOptions.DEFAULT);
+        assertThat(config.raft().options()).isEqualTo(ProtocolOptions.DEFAULT);
         assertThat(config.raft().segmentBytes()).isEqualTo(SegmentedLog.SEGMENT_BYTES);
         assertThat(config.raft().leadershipTransfer())
                 .isEqualTo(new LeadershipTransfer(true, 2 * second));

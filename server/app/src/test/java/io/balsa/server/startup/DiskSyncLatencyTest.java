@@ -2,11 +2,11 @@ package io.balsa.server.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.DiskFile;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.disk.GrowingFile;
+import io.balsa.raft.spi.DiskFullException;
 import io.balsa.server.config.ConfigReader;
 
 import org.junit.jupiter.api.Test;

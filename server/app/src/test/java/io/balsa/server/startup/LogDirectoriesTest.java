@@ -2,13 +2,13 @@ package io.balsa.server.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.Ballot;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.segment.SegmentedLog;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogWrite;
 import io.balsa.server.config.ServerConfig.LogKind;
 
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package io.balsa.server.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
 import io.balsa.server.config.ConfigReader;
 
 import org.jspecify.annotations.Nullable;

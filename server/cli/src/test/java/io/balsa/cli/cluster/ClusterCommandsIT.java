@@ -9,7 +9,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.CliRunner.Outcome;
 import io.balsa.cli.terminal.Json;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.Server;
 import io.balsa.testkit.TestCluster;
 

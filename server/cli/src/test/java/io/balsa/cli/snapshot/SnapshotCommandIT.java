@@ -12,7 +12,7 @@ import io.balsa.kv.store.auth.User;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.raft.core.EntryId;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigReader;

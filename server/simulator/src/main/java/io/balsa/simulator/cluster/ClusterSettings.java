@@ -1,6 +1,6 @@
 package io.balsa.simulator.cluster;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.world.Fingerprint;
 
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.balsa.simulator.cluster;
 
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipEntry;
 import io.balsa.simulator.world.World;
 
 import java.util.ArrayList;

@@ -12,10 +12,10 @@ import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.mvcc.CompactedRevisionException;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.disk.MemoryDisk;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.spi.Entry;
 import io.balsa.simulator.world.World;
 
 import java.util.ArrayList;

@@ -6,19 +6,19 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.ValueUnavailableException;
-import io.balsa.raft.core.LogTrust;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.log.DiskFullException;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.RaftState;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.model.LogTrust;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.node.PeerTransport.Link;
+import io.balsa.raft.node.PeerTransport.Receiver;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.RaftState;
-import io.balsa.raft.node.Transport;
-import io.balsa.raft.node.Transport.Link;
-import io.balsa.raft.node.Transport.Receiver;
 import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.fault.FaultTarget;
 import io.balsa.raft.testkit.world.ReadFaults;
@@ -463,10 +463,10 @@ public final class SimulatedServer implements FaultTarget {
         return new GroupId(1 + (requireNonNull(identity).cluster() >>> 2));
     }
 
-    private Transport transport(SimulatedProcess process) {
+    private PeerTransport transport(SimulatedProcess process) {
         var transport = cluster.peers().transport(id(), process.control());
         var ofCluster = group();
-        return new Transport() {
+        return new PeerTransport() {
             @Override
             public Link join(GroupId group, Receiver receiver) {
                 return transport.join(ofCluster, receiver);

@@ -3,8 +3,8 @@ package io.balsa.simulator.fault;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.raft.core.FollowerProgress;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.FollowerProgress;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.fault.Fault;
 import io.balsa.raft.testkit.fault.FaultInjector;
 import io.balsa.raft.testkit.fault.FaultTarget;

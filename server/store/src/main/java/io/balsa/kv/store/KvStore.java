@@ -72,16 +72,16 @@ import io.balsa.kv.store.txn.RebuiltResponse;
 import io.balsa.kv.store.txn.ReplayExecution;
 import io.balsa.kv.store.txn.WriteCheck;
 import io.balsa.kv.store.txn.WriteExecution;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.StateDigest;
+import io.balsa.raft.StateMachine;
+import io.balsa.raft.StateMachine.UnavailableException;
+import io.balsa.raft.StateView;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.MemoryDisk;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.SnapshotMerger;
-import io.balsa.raft.node.StateDigest;
-import io.balsa.raft.node.StateFiles;
-import io.balsa.raft.node.StateMachine;
-import io.balsa.raft.node.StateMachine.UnavailableException;
-import io.balsa.raft.node.StateView;
+import io.balsa.raft.spi.StateFiles;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import io.balsa.kv.store.command.Command.PublishMember;
 import io.balsa.kv.store.command.Command.SetPeerUrls;
 import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.kv.store.model.StateHash;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 
 import java.util.Collections;
 import java.util.SortedMap;

@@ -4,7 +4,7 @@ import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.StateHash;
 import io.balsa.kv.store.mvcc.MvccStore;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 
 import org.jspecify.annotations.Nullable;
 

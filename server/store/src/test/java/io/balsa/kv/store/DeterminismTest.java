@@ -9,7 +9,7 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.model.SessionSerial;
-import io.balsa.raft.node.StateDigest;
+import io.balsa.raft.StateDigest;
 
 import org.junit.jupiter.api.Test;
 

@@ -19,7 +19,7 @@ import io.balsa.kv.store.model.RangeQuery.Sort;
 import io.balsa.kv.store.model.RangeQuery.SortBy;
 import io.balsa.kv.store.model.ValueLoading;
 import io.balsa.kv.store.model.WorkLimits;
-import io.balsa.raft.core.EntryId;
+import io.balsa.raft.model.EntryId;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

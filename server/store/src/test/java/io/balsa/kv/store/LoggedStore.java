@@ -17,8 +17,8 @@ import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.mvcc.CompactedRevisionException;
-import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.disk.MemoryDisk;
+import io.balsa.raft.model.EntryId;
 
 import org.jspecify.annotations.Nullable;
 

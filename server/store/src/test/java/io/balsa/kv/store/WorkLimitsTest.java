@@ -29,7 +29,7 @@ import io.balsa.kv.store.model.RangeQuery.SortBy;
 import io.balsa.kv.store.model.RangeQuery.Span;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.WorkLimits;
-import io.balsa.raft.core.EntryId;
+import io.balsa.raft.model.EntryId;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

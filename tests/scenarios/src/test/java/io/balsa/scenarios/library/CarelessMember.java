@@ -2,15 +2,15 @@ package io.balsa.scenarios.library;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.raft.core.EntryId;
+import io.balsa.raft.Applied;
+import io.balsa.raft.Consistency;
+import io.balsa.raft.RaftMember;
+import io.balsa.raft.RaftMemberBuilder;
+import io.balsa.raft.StateMachine;
+import io.balsa.raft.StateView;
 import io.balsa.raft.core.Timing;
-import io.balsa.raft.member.RaftMember;
-import io.balsa.raft.member.RaftMemberBuilder;
-import io.balsa.raft.node.Applied;
-import io.balsa.raft.node.Consistency;
-import io.balsa.raft.node.RaftNode;
-import io.balsa.raft.node.StateMachine;
-import io.balsa.raft.node.StateView;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.node.Node;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -30,10 +30,10 @@ final class CarelessMember {
     private static final int COMMAND_BYTES = 8;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private final RaftNode<Long> node;
+    private final Node<Long> node;
     private final Commands commands;
 
-    private CarelessMember(RaftNode<Long> node, Commands commands) {
+    private CarelessMember(Node<Long> node, Commands commands) {
         this.node = node;
         this.commands = commands;
     }

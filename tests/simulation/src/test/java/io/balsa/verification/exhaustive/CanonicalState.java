@@ -2,7 +2,7 @@ package io.balsa.verification.exhaustive;
 
 import static java.util.stream.Collectors.joining;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 
 import org.jspecify.annotations.Nullable;
 

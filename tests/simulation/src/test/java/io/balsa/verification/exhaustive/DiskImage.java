@@ -1,11 +1,11 @@
 package io.balsa.verification.exhaustive;
 
-import io.balsa.raft.core.Ballot;
 import io.balsa.raft.core.Effect;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.LogSlice;
-import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.core.PersistedState;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MembershipEntry;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.balsa.verification.exhaustive;
 
-import io.balsa.raft.core.Ballot;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipEntry;
 import io.balsa.verification.exhaustive.ExploredMemberState.Outcome;
 import io.balsa.verification.exhaustive.ExploredMemberState.Started;
 import io.balsa.verification.exhaustive.VisitedStates.Used;

@@ -2,9 +2,9 @@ package io.balsa.verification.exhaustive;
 
 import io.balsa.raft.core.Effect;
 import io.balsa.raft.core.Event;
-import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Raft;
-import io.balsa.raft.core.Role;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Role;
 
 import org.jspecify.annotations.Nullable;
 

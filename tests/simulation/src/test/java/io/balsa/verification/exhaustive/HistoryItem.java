@@ -1,7 +1,7 @@
 package io.balsa.verification.exhaustive;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
 
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.balsa.verification.exhaustive;
 
 import io.balsa.raft.core.Effect;
-import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.Message;
+import io.balsa.raft.model.EntryId;
 
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;

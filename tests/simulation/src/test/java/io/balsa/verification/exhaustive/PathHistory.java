@@ -1,6 +1,6 @@
 package io.balsa.verification.exhaustive;
 
-import io.balsa.raft.core.EntryId;
+import io.balsa.raft.model.EntryId;
 
 import org.jspecify.annotations.Nullable;
 

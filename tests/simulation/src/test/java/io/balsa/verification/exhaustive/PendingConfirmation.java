@@ -3,7 +3,7 @@ package io.balsa.verification.exhaustive;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.core.Raft;
-import io.balsa.raft.core.Role;
+import io.balsa.raft.model.Role;
 
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.balsa.verification.exhaustive;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
 
 import java.util.SortedSet;
 

@@ -1,8 +1,8 @@
 package io.balsa.verification.exhaustive;
 
 import io.balsa.raft.core.Event;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.MembershipChange;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipChange;
 
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.balsa.verification.exhaustive;
 
-import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Message;
+import io.balsa.raft.model.MemberId;
 
 /// A message that was sent.
 ///

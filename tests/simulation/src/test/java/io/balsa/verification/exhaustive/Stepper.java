@@ -1,16 +1,16 @@
 package io.balsa.verification.exhaustive;
 
 import io.balsa.raft.core.Effect;
-import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.Limits;
-import io.balsa.raft.core.LogSlice;
-import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.core.Raft;
 import io.balsa.raft.core.RaftConfig;
-import io.balsa.raft.core.Role;
 import io.balsa.raft.core.Timing;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Role;
 import io.balsa.verification.exhaustive.ExploredMemberState.Inside;
 import io.balsa.verification.exhaustive.ExploredMemberState.Outcome;
 import io.balsa.verification.exhaustive.ExploredMemberState.Outside;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.Consistency;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.RaftHost;
 import io.balsa.raft.host.HostOptions;
-import io.balsa.raft.host.RaftHost;
-import io.balsa.raft.node.Consistency;
-import io.balsa.raft.node.GroupId;
-import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.testkit.history.Register;
 import io.balsa.raft.testkit.simulation.RegisterMap;
 import io.balsa.raft.transport.PeerAddress;
@@ -266,7 +266,7 @@ class ConflictingOperationsTest {
         return cluster.hostOf(id(id)).host();
     }
 
-    private RaftNode<Register.Result> node(int host) {
+    private Node<Register.Result> node(int host) {
         return host(host).node(GROUP).orElseThrow();
     }
 

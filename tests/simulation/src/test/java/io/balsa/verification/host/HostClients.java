@@ -1,9 +1,9 @@
 package io.balsa.verification.host;
 
-import io.balsa.raft.node.Consistency;
-import io.balsa.raft.node.GroupId;
-import io.balsa.raft.node.RaftException;
-import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.Consistency;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.RaftException;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.history.Register.Action;
 import io.balsa.raft.testkit.history.Register.Result;
@@ -85,7 +85,7 @@ final class HostClients {
                     });
         }
 
-        private CompletableFuture<Result> read(RaftNode<Result> node, RegisterMap registers) {
+        private CompletableFuture<Result> read(Node<Result> node, RegisterMap registers) {
             var floor = checked.reads().floor();
             var mayLease = cluster.scenario().options().hasLease() && random.nextBoolean();
             return node.read(
@@ -99,7 +99,7 @@ final class HostClients {
         }
 
         private CompletableFuture<Result> write(
-                RaftNode<Result> node, RegisterMap registers, SimulatedHost.Incarnation process) {
+                Node<Result> node, RegisterMap registers, SimulatedHost.Incarnation process) {
             return node.propose(registers.command(key, action))
                     .thenApply(applied -> {
                         if (process.isAlive()) {

@@ -1,8 +1,8 @@
 package io.balsa.verification.host;
 
-import io.balsa.raft.core.FollowerProgress;
-import io.balsa.raft.core.LogTrust;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.model.FollowerProgress;
+import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.testkit.checker.Violation;
 
 import java.util.function.Predicate;

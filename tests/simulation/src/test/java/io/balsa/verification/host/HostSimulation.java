@@ -1,9 +1,9 @@
 package io.balsa.verification.host;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.RaftHost;
 import io.balsa.raft.host.HostOptions;
-import io.balsa.raft.host.RaftHost;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.simulation.FileCorruption;
 import io.balsa.raft.testkit.simulation.RandomFaults;

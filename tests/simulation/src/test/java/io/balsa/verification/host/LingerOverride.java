@@ -1,8 +1,8 @@
 package io.balsa.verification.host;
 
+import io.balsa.raft.RaftState;
 import io.balsa.raft.node.Hosting;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.hosting.MemoryBudget;
 import io.balsa.raft.node.hosting.Permits;
 import io.balsa.raft.node.hosting.RateLimiter;

@@ -5,18 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.GroupId;
+import io.balsa.raft.RaftException;
+import io.balsa.raft.RaftHost;
+import io.balsa.raft.RaftState;
 import io.balsa.raft.core.Limits;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.MembershipChange;
-import io.balsa.raft.core.RaftOptions;
+import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.host.HostOptions;
-import io.balsa.raft.host.RaftHost;
 import io.balsa.raft.micrometer.HostMeters;
-import io.balsa.raft.node.GroupId;
-import io.balsa.raft.node.RaftException;
-import io.balsa.raft.node.RaftNode;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipChange;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.node.SnapshotOptions;
 import io.balsa.raft.node.SnapshotTransferLimits;
 import io.balsa.raft.testkit.history.Register;
@@ -64,7 +64,7 @@ class RaftHostTest {
                 3,
                 new Timing(100 * MILLISECOND, 500 * MILLISECOND, 1_000 * MILLISECOND),
                 Limits.DEFAULT,
-                RaftOptions.DEFAULT,
+                ProtocolOptions.DEFAULT,
                 SnapshotOptions.DEFAULT.withTransfer(
                         SnapshotTransferLimits.DEFAULT.withTransfersMax(1)),
                 NetworkConditions.perfect(delay),
@@ -512,7 +512,7 @@ class RaftHostTest {
         return cluster.hostOf(id(id)).host();
     }
 
-    private RaftNode<Register.Result> node(int host, GroupId group) {
+    private Node<Register.Result> node(int host, GroupId group) {
         return host(host).node(group).orElseThrow();
     }
 

@@ -2,23 +2,23 @@ package io.balsa.verification.host;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.RaftOptions;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.RaftHost;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.StateMachine;
+import io.balsa.raft.StateMachines;
+import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.host.HostDisk;
 import io.balsa.raft.host.HostSetup;
-import io.balsa.raft.host.RaftHost;
-import io.balsa.raft.host.StateMachines;
-import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.node.NodeLimits;
-import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.SnapshotOptions;
 import io.balsa.raft.node.SnapshotPolicy;
-import io.balsa.raft.node.StateMachine;
 import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.fault.FaultTarget;
 import io.balsa.raft.testkit.history.Register.Result;
@@ -52,7 +52,7 @@ final class SimulatedHost implements FaultTarget {
     private final MemberId id;
     private final SimulatedMachine machine;
     private final SplittableRandom random;
-    private RaftOptions options;
+    private ProtocolOptions options;
     private @Nullable Incarnation incarnation;
     private boolean hasBadReads;
     private LongUnaryOperator linger = LongUnaryOperator.identity();
@@ -107,7 +107,7 @@ final class SimulatedHost implements FaultTarget {
 
     /// The state of its running replica of `group`; empty if there is none.
     Optional<RaftState> state(GroupId group) {
-        return isUp() ? host().node(group).map(RaftNode::state) : Optional.empty();
+        return isUp() ? host().node(group).map(Node::state) : Optional.empty();
     }
 
     /// Delivers a request: now, after a pause, or never.
@@ -219,7 +219,7 @@ final class SimulatedHost implements FaultTarget {
     final class Incarnation implements StateMachines<Result>, HostDisk {
         private final SimulatedRuntime process;
         private final Map<GroupId, RegisterMap> registers = new HashMap<>();
-        private final Set<RaftNode<Result>> watched = new HashSet<>();
+        private final Set<Node<Result>> watched = new HashSet<>();
         private final Set<GroupId> opened = new HashSet<>();
         private final RaftHost<Result> host;
 

@@ -1,15 +1,15 @@
 package io.balsa.verification.host;
 
-import io.balsa.raft.core.Ballot;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.Role;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.RaftHost;
+import io.balsa.raft.RaftState;
 import io.balsa.raft.host.HostOptions;
-import io.balsa.raft.host.RaftHost;
-import io.balsa.raft.log.RecoveredLog;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.Role;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.spi.RecoveredLog;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.fault.FaultTarget;
 import io.balsa.raft.testkit.simulation.CheckedGroup;

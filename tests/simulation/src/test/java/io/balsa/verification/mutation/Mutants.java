@@ -23,7 +23,7 @@ import javax.tools.ToolProvider;
 /// core.
 final class Mutants {
     static final Path CORE = Path.of("../..", "raft/core");
-    private static final Path SOURCES = CORE.resolve("src/main/java/io/balsa/raft/core");
+    private static final Path SOURCES = CORE.resolve("src/main/java/io/balsa/raft");
 
     /// Assertions, because what they check for must never happen, and records that decide nothing
     /// and only check their components.
@@ -31,7 +31,7 @@ final class Mutants {
             Set.of(
                     "Check.java",
                     "Limits.java",
-                    "RaftOptions.java",
+                    "ProtocolOptions.java",
                     "Timing.java",
                     "MemberId.java",
                     "package-info.java");

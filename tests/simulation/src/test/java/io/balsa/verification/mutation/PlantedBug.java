@@ -21,7 +21,7 @@ record PlantedBug(String name, Path file, List<Change> changes) {
     }
 
     static PlantedBug inNode(String name, String type, Change... changes) {
-        return in("raft/node/src/main/java/io/balsa/raft/node/loop", name, type, changes);
+        return in("raft/raft/src/main/java/io/balsa/raft/node/loop", name, type, changes);
     }
 
     /// @param file relative to the root of the repository

@@ -140,7 +140,7 @@ class PlantedBugsTest {
                         "&& !hasLiveLeader()) {\n            startElection(false);")),
         PlantedBug.inFile(
                 "a failover supersedes forwarded commands that are in the log",
-                "raft/node/src/main/java/io/balsa/raft/node/apply/CommandsInDoubt.java",
+                "raft/raft/src/main/java/io/balsa/raft/node/apply/CommandsInDoubt.java",
                 new Change("absent.remove(entry.payload());", "")),
         PlantedBug.inCore(
                 "an empty member is trusted immediately",

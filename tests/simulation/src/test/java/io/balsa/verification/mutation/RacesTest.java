@@ -89,7 +89,7 @@ class RacesTest {
             case APPLIER ->
                     PlantedBug.inFile(
                             "the apply lane does not wait for a direct read",
-                            "raft/node/src/main/java/io/balsa/raft/node/apply/Applier.java",
+                            "raft/raft/src/main/java/io/balsa/raft/node/apply/Applier.java",
                             new Change(
                                     "direct.runExclusively(this::runAndNotify)", "runAndNotify()"));
             case VALUE_CACHE ->

@@ -34,7 +34,7 @@ class StateFilesBugsTest {
     }
 
     private static PlantedBug bug(String name, String type, Change... changes) {
-        var file = "raft/node/src/main/java/io/balsa/raft/node/snapshot/" + type + ".java";
+        var file = "raft/raft/src/main/java/io/balsa/raft/node/snapshot/" + type + ".java";
         return PlantedBug.inFile(name, file, changes);
     }
 

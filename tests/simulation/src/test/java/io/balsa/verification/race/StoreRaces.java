@@ -12,8 +12,8 @@ import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
-import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.disk.MemoryDisk;
+import io.balsa.raft.model.EntryId;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.balsa.verification.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.node.StateDigest;
-import io.balsa.raft.node.StateView;
+import io.balsa.raft.StateDigest;
+import io.balsa.raft.StateView;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.testkit.history.Register.Action;
 import io.balsa.raft.testkit.history.Register.Result;
 import io.balsa.raft.testkit.simulation.RegisterMap;

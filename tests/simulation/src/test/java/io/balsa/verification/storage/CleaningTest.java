@@ -10,7 +10,7 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.kv.store.model.WorkLimits;
-import io.balsa.raft.log.DiskFullException;
+import io.balsa.raft.spi.DiskFullException;
 
 import org.junit.jupiter.api.Test;
 

@@ -6,8 +6,8 @@ import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.model.EntryId;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

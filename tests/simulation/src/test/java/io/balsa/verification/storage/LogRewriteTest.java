@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.raft.core.Ballot;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.repair.LogRemains;
 import io.balsa.raft.log.repair.LogRemains.Span;
 import io.balsa.raft.log.segment.LogRewrite;
 import io.balsa.raft.log.segment.SegmentedLog;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogWrite;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 
 import org.junit.jupiter.api.Test;

@@ -14,9 +14,9 @@ import io.balsa.kv.store.files.OtherFiles;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.WorkLimits;
-import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.DiskFile;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 
 import org.junit.jupiter.api.BeforeEach;

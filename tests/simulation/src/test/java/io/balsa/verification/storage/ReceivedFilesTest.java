@@ -13,7 +13,7 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.log.disk.MemoryDisk;
-import io.balsa.raft.node.StateFiles;
+import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.testkit.world.ReadFaults;
 
 import org.junit.jupiter.api.Test;

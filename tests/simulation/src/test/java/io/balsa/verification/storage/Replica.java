@@ -17,7 +17,7 @@ import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.kv.store.mvcc.CompactedRevisionException;
-import io.balsa.raft.core.EntryId;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.testkit.world.DirectTransfer;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 

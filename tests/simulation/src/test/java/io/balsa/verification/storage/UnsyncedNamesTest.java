@@ -2,8 +2,8 @@ package io.balsa.verification.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.disk.DataDirectory;
+import io.balsa.raft.model.MemberId;
 
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;

@@ -3,7 +3,7 @@ package io.balsa.examples.matching.http;
 import io.balsa.examples.matching.machine.Command;
 import io.balsa.examples.matching.machine.CommandFormat;
 import io.balsa.examples.matching.machine.Exchange;
-import io.balsa.raft.node.Consistency;
+import io.balsa.raft.Consistency;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -2,12 +2,12 @@ package io.balsa.examples.matching.http;
 
 import io.balsa.examples.matching.machine.Exchange;
 import io.balsa.examples.matching.machine.Outcome;
-import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.transport.PeerAddress;
 
 /// The member as the [Api] uses it.
 public interface Engine {
-    RaftNode<Outcome> node();
+    Node<Outcome> node();
 
     /// The state machine that the node replicates. Only to be called in reads.
     Exchange exchange();

@@ -1,6 +1,6 @@
 package io.balsa.examples.matching.http;
 
-import io.balsa.raft.node.RaftException;
+import io.balsa.raft.RaftException;
 
 /// Maps failures of the member to HTTP responses.
 final class FailureResponses {

@@ -11,9 +11,9 @@ import io.balsa.examples.matching.book.Order;
 import io.balsa.examples.matching.book.OrderResult;
 import io.balsa.examples.matching.book.Side;
 import io.balsa.examples.matching.machine.Outcome;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package io.balsa.examples.matching.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.balsa.raft.core.Role;
-import io.balsa.raft.node.Consistency;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.Consistency;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.Role;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

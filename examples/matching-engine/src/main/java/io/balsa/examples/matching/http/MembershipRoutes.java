@@ -2,9 +2,9 @@ package io.balsa.examples.matching.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.MembershipChange;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipChange;
 import io.balsa.raft.transport.PeerAddress;
 
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.balsa.examples.matching.machine;
 
 import io.balsa.examples.matching.book.Order;
 import io.balsa.examples.matching.book.OrderBook;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.node.StateMachine;
-import io.balsa.raft.node.StateView;
+import io.balsa.raft.StateMachine;
+import io.balsa.raft.StateView;
+import io.balsa.raft.model.EntryId;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import io.balsa.examples.matching.book.Order;
 import io.balsa.examples.matching.book.Price;
 import io.balsa.examples.matching.book.Side;
 import io.balsa.examples.matching.book.Volume;
-import io.balsa.raft.node.StateView;
+import io.balsa.raft.StateView;
 
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

@@ -14,8 +14,8 @@ import io.balsa.examples.matching.machine.Outcome.Cancelled;
 import io.balsa.examples.matching.machine.Outcome.Placed;
 import io.balsa.examples.matching.machine.Outcome.Rejected;
 import io.balsa.examples.matching.machine.Outcome.Stored;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.node.StateView;
+import io.balsa.raft.StateView;
+import io.balsa.raft.model.EntryId;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,7 +1,7 @@
 package io.balsa.raft.testkit.checker;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.LogSlice;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
 
 import java.util.Arrays;
 

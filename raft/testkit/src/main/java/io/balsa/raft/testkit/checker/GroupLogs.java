@@ -2,10 +2,10 @@ package io.balsa.raft.testkit.checker;
 
 import static java.util.Collections.unmodifiableList;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipEntry;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.balsa.raft.testkit.checker;
 
-import io.balsa.raft.core.Ballot;
 import io.balsa.raft.core.Effect;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.LogSlice;
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.LogWrite;
-import io.balsa.raft.log.RecoveredLog;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.spi.LogWrite;
+import io.balsa.raft.spi.RecoveredLog;
 
 import org.jspecify.annotations.Nullable;
 

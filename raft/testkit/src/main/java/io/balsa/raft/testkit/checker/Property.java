@@ -1,15 +1,15 @@
 package io.balsa.raft.testkit.checker;
 
+import io.balsa.raft.RaftState;
 import io.balsa.raft.core.Effect;
-import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.Event;
-import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogWrite;
-import io.balsa.raft.log.RecoveredLog;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogWrite;
+import io.balsa.raft.spi.RecoveredLog;
 
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package io.balsa.raft.testkit.contract;
 
-import io.balsa.raft.core.ChangeRejection;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.MembershipChange;
-import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipChange;
+import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerMessage.ChangeOutcome;
 import io.balsa.raft.node.PeerMessage.ChangeRequest;

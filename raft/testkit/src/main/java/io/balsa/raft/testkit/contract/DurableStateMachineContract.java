@@ -2,9 +2,9 @@ package io.balsa.raft.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.EntryId;
+import io.balsa.raft.StateMachine;
 import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.node.StateMachine;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 
 import org.junit.jupiter.api.Test;

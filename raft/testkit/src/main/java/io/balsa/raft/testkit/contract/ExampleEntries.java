@@ -1,10 +1,10 @@
 package io.balsa.raft.testkit.contract;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.MembershipFormat;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.spi.Entry;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -2,22 +2,22 @@ package io.balsa.raft.testkit.contract;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.raft.core.DiskState;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.LogSlice;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.StateDigest;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.core.Rejection;
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.snapshot.SnapshotId;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.model.DiskState;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.StateDigest;
-import io.balsa.raft.node.StateFiles;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.StateFiles;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.log.CheckedLogStore;
-import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.spi.LogStore;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;

@@ -6,12 +6,12 @@ import static io.balsa.raft.testkit.contract.ExampleEntries.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.Ballot;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.MembershipEntry;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogWrite;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogWrite;
 
 import org.junit.jupiter.api.Test;
 

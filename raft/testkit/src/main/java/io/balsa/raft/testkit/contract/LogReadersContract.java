@@ -5,8 +5,8 @@ import static io.balsa.raft.testkit.contract.ExampleEntries.commandsOfSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.log.Entry;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.spi.Entry;
 
 import org.junit.jupiter.api.Test;
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.raft.log.CheckedLogStore;
-import io.balsa.raft.log.DiskFullException;
-import io.balsa.raft.log.LogStore;
-import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.spi.DiskFullException;
+import io.balsa.raft.spi.LogStore;
+import io.balsa.raft.spi.LogWrite;
 import io.balsa.raft.testkit.world.PowerFailure;
 import io.balsa.raft.testkit.world.ReadFaults;
 import io.balsa.raft.testkit.world.SimulatedDisk;

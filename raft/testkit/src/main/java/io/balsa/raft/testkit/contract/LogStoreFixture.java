@@ -1,10 +1,10 @@
 package io.balsa.raft.testkit.contract;
 
-import io.balsa.raft.core.LogSlice;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogStore;
-import io.balsa.raft.log.LogWrite;
-import io.balsa.raft.log.RecoveredLog;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogStore;
+import io.balsa.raft.spi.LogWrite;
+import io.balsa.raft.spi.RecoveredLog;
 
 import java.io.IOException;
 import java.util.List;

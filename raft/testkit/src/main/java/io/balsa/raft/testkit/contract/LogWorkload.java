@@ -4,12 +4,12 @@ import static io.balsa.raft.testkit.contract.ExampleEntries.command;
 import static io.balsa.raft.testkit.contract.ExampleEntries.membership;
 import static io.balsa.raft.testkit.contract.ExampleEntries.randomBytes;
 
-import io.balsa.raft.core.Ballot;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogStore;
-import io.balsa.raft.log.LogWrite;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogStore;
+import io.balsa.raft.spi.LogWrite;
 
 import java.io.IOException;
 import java.util.ArrayList;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Collections.frequency;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.Transport.Link;
+import io.balsa.raft.node.PeerTransport.Link;
 import io.balsa.raft.testkit.network.LoopbackNetwork;
 import io.balsa.raft.testkit.network.Mailbox;
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.EntryId;
+import io.balsa.raft.StateMachine;
 import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.node.StateFiles;
-import io.balsa.raft.node.StateMachine;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 
 import org.junit.jupiter.api.Test;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.EntryId;
+import io.balsa.raft.StateMachine;
+import io.balsa.raft.StateView;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.CheckedStateMachine;
-import io.balsa.raft.node.StateMachine;
-import io.balsa.raft.node.StateView;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -2,10 +2,10 @@ package io.balsa.raft.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.Transport;
-import io.balsa.raft.node.Transport.Receiver;
+import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.node.PeerTransport.Receiver;
 import io.balsa.raft.testkit.network.Mailbox;
 
 import org.junit.jupiter.api.Test;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.util.ArrayList;
 
-/// The contract of every [Transport].
+/// The contract of every [PeerTransport].
 ///
 /// A transport may lose and duplicate messages. So the tests send until one arrives, and never
 /// count them.

@@ -1,9 +1,9 @@
 package io.balsa.raft.testkit.contract;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.Transport.Link;
+import io.balsa.raft.node.PeerTransport.Link;
 import io.balsa.raft.testkit.network.Mailbox;
 import io.balsa.raft.testkit.network.TransportNetwork;
 

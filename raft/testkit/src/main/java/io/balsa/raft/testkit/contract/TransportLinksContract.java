@@ -3,8 +3,8 @@ package io.balsa.raft.testkit.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.Transport.Link;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.PeerTransport.Link;
 import io.balsa.raft.testkit.network.Mailbox;
 
 import org.junit.jupiter.api.Test;

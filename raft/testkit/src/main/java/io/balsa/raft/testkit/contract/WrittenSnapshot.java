@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.node.StateFiles;
-import io.balsa.raft.node.StateMachine;
-import io.balsa.raft.node.StateView;
+import io.balsa.raft.StateMachine;
+import io.balsa.raft.StateView;
+import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.testkit.world.DirectTransfer;
 
 import java.io.ByteArrayInputStream;

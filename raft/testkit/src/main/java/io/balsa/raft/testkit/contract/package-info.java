@@ -1,11 +1,11 @@
 /// Tests for your own store, state machine or transport. Extend the class for its kind and
 /// implement how to open yours: [LogStoreContract] and [LogStoreCrashContract] (or
-/// [LogDirectoryCrashContract]) for a [io.balsa.raft.log.LogStore], [SnapshotStoreContract] and
+/// [LogDirectoryCrashContract]) for a [io.balsa.raft.spi.LogStore], [SnapshotStoreContract] and
 /// [SnapshotStoreCrashContract] for a [io.balsa.raft.log.snapshot.SnapshotStore],
-/// [StateMachineContract] for a [io.balsa.raft.node.StateMachine], [DurableStateMachineContract]
-/// for one that persists its state, [StateFilesContract] for one whose snapshots refer to files,
-/// [TransportContract] for a [io.balsa.raft.node.Transport], and [NetworkFaultsContract] for one
-/// over sockets.
+/// [StateMachineContract] for a [io.balsa.raft.StateMachine], [DurableStateMachineContract] for one
+/// that persists its state, [StateFilesContract] for one whose snapshots refer to files,
+/// [TransportContract] for a [io.balsa.raft.node.PeerTransport], and [NetworkFaultsContract] for
+/// one over sockets.
 ///
 /// The tests of OpenRaft's storage suite, and their counterparts here:
 ///

@@ -2,8 +2,8 @@ package io.balsa.raft.testkit.network;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.Transport;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.PeerTransport;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,7 +17,8 @@ import java.util.function.ToIntFunction;
 /// two of them.
 ///
 /// @param <T> the kind of transport
-public final class LoopbackNetwork<T extends Transport> implements TransportNetwork, AutoCloseable {
+public final class LoopbackNetwork<T extends PeerTransport>
+        implements TransportNetwork, AutoCloseable {
     private static final int MEMBERS = 3;
 
     /// Opens transports on free ports of loopback.
@@ -113,7 +114,7 @@ public final class LoopbackNetwork<T extends Transport> implements TransportNetw
 
     @Override
     public void close() throws IOException {
-        opened.forEach(Transport::close);
+        opened.forEach(PeerTransport::close);
         for (var proxy : routes.values()) {
             proxy.close();
         }

@@ -2,10 +2,10 @@ package io.balsa.raft.testkit.network;
 
 import static io.balsa.raft.core.Check.check;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.Transport;
+import io.balsa.raft.node.PeerTransport;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,18 +16,22 @@ import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// The link of a member to a [MemoryNetwork].
-final class MemoryLink implements Transport.Link {
+final class MemoryLink implements PeerTransport.Link {
     private static final Logger log = LoggerFactory.getLogger(MemoryNetwork.class);
 
     private final MemoryNetwork network;
     private final GroupId group;
     private final MemberId member;
-    private final Transport.Receiver receiver;
+    private final PeerTransport.Receiver receiver;
     private final Set<MemberId> unreachable = ConcurrentHashMap.newKeySet();
     private volatile Map<MemberId, String> addresses = Map.of();
     private volatile boolean isOpen = true;
 
-    MemoryLink(MemoryNetwork network, GroupId group, MemberId member, Transport.Receiver receiver) {
+    MemoryLink(
+            MemoryNetwork network,
+            GroupId group,
+            MemberId member,
+            PeerTransport.Receiver receiver) {
         this.network = network;
         this.group = group;
         this.member = member;

@@ -1,9 +1,9 @@
 package io.balsa.raft.testkit.network;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.Transport;
+import io.balsa.raft.node.PeerTransport;
 
 import java.util.Map;
 import java.util.Set;
@@ -43,13 +43,13 @@ public final class MemoryNetwork implements TransportNetwork {
     /// Opens the transport of a member. It reaches all members of this network, also those opened
     /// later. To start a member again, close its old links and open another transport.
     @Override
-    public Transport open(MemberId member) {
+    public PeerTransport open(MemberId member) {
         return new MemoryTransport(this, member);
     }
 
     /// Other clusters have their own networks.
     @Override
-    public Transport openInOtherCluster(MemberId member) {
+    public PeerTransport openInOtherCluster(MemberId member) {
         return new MemoryNetwork(messageBytesMax).open(member);
     }
 

@@ -1,14 +1,14 @@
 package io.balsa.raft.testkit.network;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.GroupId;
-import io.balsa.raft.node.Transport;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.PeerTransport;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /// The transport of a member in a [MemoryNetwork].
-final class MemoryTransport implements Transport {
+final class MemoryTransport implements PeerTransport {
     private final MemoryNetwork network;
     private final MemberId member;
     private final List<MemoryLink> links = new ArrayList<>();

@@ -1,7 +1,7 @@
 package io.balsa.raft.testkit.network;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.Transport;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.testkit.contract.TransportContract;
 
 /// The transports that a [TransportContract] tests. All members know each other. The test that
@@ -9,13 +9,13 @@ import io.balsa.raft.testkit.contract.TransportContract;
 public interface TransportNetwork {
     /// Opens the transport of a member. It reaches all members of this network, also those opened
     /// later.
-    Transport open(MemberId member);
+    PeerTransport open(MemberId member);
 
     /// Opens a transport that claims to be `member`, but belongs to another cluster, and sends to
     /// the members of this one.
-    Transport openInOtherCluster(MemberId member);
+    PeerTransport openInOtherCluster(MemberId member);
 
-    /// The address that `from` uses for `member` in [Transport.Link#members].
+    /// The address that `from` uses for `member` in [PeerTransport.Link#members].
     String address(MemberId from, MemberId member);
 
     /// Cuts the connection from one member to the other. Nothing more arrives.

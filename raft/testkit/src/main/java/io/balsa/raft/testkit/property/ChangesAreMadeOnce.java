@@ -1,7 +1,7 @@
 package io.balsa.raft.testkit.property;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.checker.GroupLogs;
 import io.balsa.raft.testkit.checker.Property;
 import io.balsa.raft.testkit.checker.Violation;

@@ -1,6 +1,6 @@
 package io.balsa.raft.testkit.property;
 
-import io.balsa.raft.core.EntryId;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.testkit.checker.GroupLogs;
 import io.balsa.raft.testkit.checker.Property;
 import io.balsa.raft.testkit.checker.Violation;

@@ -1,8 +1,8 @@
 package io.balsa.raft.testkit.property;
 
 import io.balsa.raft.core.Effect;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.checker.EntryTerms;
 import io.balsa.raft.testkit.checker.GroupLogs;
 import io.balsa.raft.testkit.checker.Property;

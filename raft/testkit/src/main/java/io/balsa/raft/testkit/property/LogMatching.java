@@ -1,10 +1,10 @@
 package io.balsa.raft.testkit.property;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogWrite;
-import io.balsa.raft.log.RecoveredLog;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogWrite;
+import io.balsa.raft.spi.RecoveredLog;
 import io.balsa.raft.testkit.checker.GroupLogs;
 import io.balsa.raft.testkit.checker.Property;
 import io.balsa.raft.testkit.checker.Violation;

@@ -1,9 +1,9 @@
 package io.balsa.raft.testkit.property;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogWrite;
-import io.balsa.raft.log.RecoveredLog;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogWrite;
+import io.balsa.raft.spi.RecoveredLog;
 import io.balsa.raft.testkit.checker.EntryTerms;
 import io.balsa.raft.testkit.checker.GroupLogs;
 import io.balsa.raft.testkit.checker.MemberLog;

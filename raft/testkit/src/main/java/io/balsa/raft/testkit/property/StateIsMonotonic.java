@@ -1,9 +1,9 @@
 package io.balsa.raft.testkit.property;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.RecoveredLog;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.RecoveredLog;
 import io.balsa.raft.testkit.checker.Property;
 import io.balsa.raft.testkit.checker.Violation;
 

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.DiskFile;
-import io.balsa.raft.node.StateFiles;
+import io.balsa.raft.spi.StateFiles;
 
 import java.io.File;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.balsa.raft.testkit.simulation;
 
-import io.balsa.raft.core.EntryId;
+import io.balsa.raft.StateView;
 import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.node.StateFiles;
-import io.balsa.raft.node.StateView;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.testkit.history.Register.Action;
 import io.balsa.raft.testkit.history.Register.Result;
 import io.balsa.raft.testkit.simulation.BlockFiles.Block;

@@ -2,9 +2,9 @@ package io.balsa.raft.testkit.simulation;
 
 import static java.util.Comparator.comparing;
 
-import io.balsa.raft.core.LogTrust;
-import io.balsa.raft.core.MembershipStatus;
-import io.balsa.raft.core.Role;
+import io.balsa.raft.model.LogTrust;
+import io.balsa.raft.model.MembershipStatus;
+import io.balsa.raft.model.Role;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.history.Register.Action;
 import io.balsa.raft.testkit.world.Delay;

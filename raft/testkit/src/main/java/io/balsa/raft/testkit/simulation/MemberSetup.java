@@ -1,11 +1,11 @@
 package io.balsa.raft.testkit.simulation;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.StateMachine;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
 import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.StateMachine;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.balsa.raft.testkit.simulation;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.MembershipChange;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipChange;
 
 import org.jspecify.annotations.Nullable;
 

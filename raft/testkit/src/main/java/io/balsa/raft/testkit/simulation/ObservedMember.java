@@ -2,8 +2,8 @@ package io.balsa.raft.testkit.simulation;
 
 import io.balsa.raft.core.Effect;
 import io.balsa.raft.core.Event;
-import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.SnapshotMerge;
 import io.balsa.raft.testkit.checker.PropertyChecker;

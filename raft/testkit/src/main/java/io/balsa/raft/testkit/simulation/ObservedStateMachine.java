@@ -1,12 +1,12 @@
 package io.balsa.raft.testkit.simulation;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.StateDigest;
+import io.balsa.raft.StateMachine;
+import io.balsa.raft.StateView;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.SnapshotMerger;
-import io.balsa.raft.node.StateDigest;
-import io.balsa.raft.node.StateFiles;
-import io.balsa.raft.node.StateMachine;
-import io.balsa.raft.node.StateView;
+import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.testkit.checker.PropertyChecker;
 import io.balsa.raft.testkit.world.Fingerprint;
 import io.balsa.raft.testkit.world.Trace;

@@ -1,10 +1,10 @@
 package io.balsa.raft.testkit.simulation;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.MembershipChange;
-import io.balsa.raft.core.MembershipEntry;
-import io.balsa.raft.node.RaftException;
+import io.balsa.raft.RaftException;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipChange;
+import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.testkit.checker.Violation;
 
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.balsa.raft.testkit.simulation;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.Membership;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.Membership;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,8 +2,8 @@ package io.balsa.raft.testkit.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.node.StateView;
+import io.balsa.raft.StateView;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.testkit.history.Register;
 import io.balsa.raft.testkit.history.Register.Action;
 import io.balsa.raft.testkit.history.Register.Content;

@@ -1,7 +1,7 @@
 package io.balsa.raft.testkit.simulation;
 
-import io.balsa.raft.node.StateDigest;
-import io.balsa.raft.node.StateMachine;
+import io.balsa.raft.StateDigest;
+import io.balsa.raft.StateMachine;
 import io.balsa.raft.testkit.history.Register;
 
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.balsa.raft.testkit.simulation;
 
 import io.balsa.raft.core.Limits;
-import io.balsa.raft.core.RaftOptions;
+import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.node.MergePolicy;
 import io.balsa.raft.node.SnapshotOptions;
@@ -28,7 +28,7 @@ public record Scenario(
         int members,
         Timing timing,
         Limits limits,
-        RaftOptions options,
+        ProtocolOptions options,
         SnapshotOptions snapshots,
         NetworkConditions network,
         ProcessingDelays processingDelays,
@@ -100,14 +100,14 @@ public record Scenario(
     }
 
     /// Lease reads are used only if all clocks are within the allowed drift.
-    private static RaftOptions drawOptions(
+    private static ProtocolOptions drawOptions(
             RandomGenerator random, Map<Fault, Long> faults, double drift) {
         var mayLease = !faults.containsKey(Fault.BAD_CLOCK) && random.nextBoolean();
-        var defaults = RaftOptions.DEFAULT;
-        return new RaftOptions(
+        var defaults = ProtocolOptions.DEFAULT;
+        return new ProtocolOptions(
                 defaults.priority(),
-                mayLease ? (1 + drift) / (1 - drift) - 1 : RaftOptions.NO_LEASE,
-                new RaftOptions.Retention(random.nextLong(0, 21), Long.MAX_VALUE),
+                mayLease ? (1 + drift) / (1 - drift) - 1 : ProtocolOptions.NO_LEASE,
+                new ProtocolOptions.Retention(random.nextLong(0, 21), Long.MAX_VALUE),
                 random.nextLong(0, 40));
     }
 

@@ -1,9 +1,9 @@
 package io.balsa.raft.testkit.simulation;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.Consistency;
-import io.balsa.raft.node.RaftException;
-import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.Consistency;
+import io.balsa.raft.RaftException;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.history.History;
 import io.balsa.raft.testkit.history.Register.Action;
@@ -200,7 +200,7 @@ final class SimulatedClient<R> {
         }
     }
 
-    private void checkRead(Request request, RaftNode<R> node) {
+    private void checkRead(Request request, Node<R> node) {
         var state = node.state();
         try {
             shared.reads().checkRead(state.member(), request.floor, state.appliedIndex());

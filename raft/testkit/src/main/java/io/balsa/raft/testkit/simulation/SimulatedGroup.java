@@ -1,9 +1,9 @@
 package io.balsa.raft.testkit.simulation;
 
-import io.balsa.raft.core.FollowerProgress.Phase;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.Role;
+import io.balsa.raft.model.FollowerProgress.Phase;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.Role;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.testkit.checker.PropertyChecker;
 import io.balsa.raft.testkit.fault.FaultTarget;

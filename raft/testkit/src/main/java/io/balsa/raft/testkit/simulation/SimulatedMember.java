@@ -1,20 +1,20 @@
 package io.balsa.raft.testkit.simulation;
 
-import io.balsa.raft.core.Ballot;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.RaftState;
 import io.balsa.raft.log.CheckedLogStore;
-import io.balsa.raft.log.DiskFullException;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.snapshot.CheckedSnapshotStore;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.CheckedStateMachine;
-import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.spi.DiskFullException;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.testkit.checker.MembershipHistory;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.fault.FaultTarget;
@@ -53,7 +53,7 @@ final class SimulatedMember<R> implements FaultTarget {
 
     /// The time from a start to the next crash.
     record Incarnation<R>(
-            SimulatedRuntime process, RaftNode<R> node, RegisterStateMachine<R> registers) {
+            SimulatedRuntime process, Node<R> node, RegisterStateMachine<R> registers) {
         boolean keepsFiles() {
             return registers.files() != null;
         }
@@ -178,7 +178,7 @@ final class SimulatedMember<R> implements FaultTarget {
     }
 
     /// Null if the disk has no space to finish what a crash interrupted.
-    private @Nullable RaftNode<R> begin(
+    private @Nullable Node<R> begin(
             RaftSetup.Environment world, RegisterStateMachine<R> registers) {
         var initialMembership = bootstraps ? group.initialMembership() : null;
         var observed =
@@ -186,7 +186,7 @@ final class SimulatedMember<R> implements FaultTarget {
                         new ObservedStateMachine<>(id, registers, group.trace(), group.checker()));
         var setup = memberSetup.setup(id, initialMembership, world, observed);
         try {
-            return RaftNode.start(setup);
+            return Node.start(setup);
         } catch (UncheckedIOException failure) {
             if (failure.getCause() instanceof DiskFullException) {
                 return null;
@@ -379,7 +379,7 @@ final class SimulatedMember<R> implements FaultTarget {
     }
 
     /// A member that reports diverged data must be right.
-    private void checkNotDiverged(RaftNode<R> node) {
+    private void checkNotDiverged(Node<R> node) {
         var others = node.divergedFrom();
         if (!others.isEmpty()) {
             var what = id + " says that it has diverged from " + others;

@@ -1,8 +1,8 @@
 package io.balsa.raft.testkit.simulation;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.raft.testkit.world.SimulatedTime;
 
@@ -216,7 +216,7 @@ final class SimulatedOperator<R> {
         time.after(outage(), () -> runOn(member, node -> flip(node, isElection, true)));
     }
 
-    private static void flip(RaftNode<?> node, boolean isElection, boolean isOn) {
+    private static void flip(Node<?> node, boolean isElection, boolean isOn) {
         if (isElection) {
             node.switches().elect(isOn);
         } else {
@@ -241,7 +241,7 @@ final class SimulatedOperator<R> {
         runOn(member, node -> node.trigger().purge((long) (share * node.state().appliedIndex())));
     }
 
-    private void runOn(SimulatedMember<R> member, Consumer<RaftNode<R>> what) {
+    private void runOn(SimulatedMember<R> member, Consumer<Node<R>> what) {
         member.reach((_, incarnation) -> what.accept(incarnation.node()));
     }
 

@@ -1,8 +1,8 @@
 package io.balsa.raft.testkit.simulation;
 
-import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.segment.SegmentedLog;
+import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.testkit.history.Register.Result;
 
 import java.io.IOException;

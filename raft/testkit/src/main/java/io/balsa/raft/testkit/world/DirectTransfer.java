@@ -2,7 +2,7 @@ package io.balsa.raft.testkit.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.node.StateFiles;
+import io.balsa.raft.spi.StateFiles;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

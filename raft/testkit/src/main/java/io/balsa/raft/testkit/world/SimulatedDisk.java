@@ -1,9 +1,9 @@
 package io.balsa.raft.testkit.world;
 
-import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.DiskFile;
 import io.balsa.raft.log.disk.GrowingFile;
+import io.balsa.raft.spi.DiskFullException;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,17 +1,17 @@
 package io.balsa.raft.testkit.world;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.Transport;
+import io.balsa.raft.node.PeerTransport;
 
 /// The link of a member to a [SimulatedNetwork], until its process ends.
-final class SimulatedLink implements Transport.Link {
+final class SimulatedLink implements PeerTransport.Link {
     private final SimulatedNetwork network;
     private final GroupId group;
     private final MemberId member;
     private final SimulatedRuntime process;
-    private final Transport.Receiver receiver;
+    private final PeerTransport.Receiver receiver;
     private boolean isOpen = true;
 
     SimulatedLink(
@@ -19,7 +19,7 @@ final class SimulatedLink implements Transport.Link {
             GroupId group,
             MemberId member,
             SimulatedRuntime process,
-            Transport.Receiver receiver) {
+            PeerTransport.Receiver receiver) {
         this.network = network;
         this.group = group;
         this.member = member;

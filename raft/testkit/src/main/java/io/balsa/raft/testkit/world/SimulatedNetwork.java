@@ -4,10 +4,10 @@ import static io.balsa.raft.core.Check.check;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.Transport;
+import io.balsa.raft.node.PeerTransport;
 
 import org.jspecify.annotations.Nullable;
 
@@ -91,7 +91,7 @@ public final class SimulatedNetwork {
     }
 
     /// The transport of a member, until its process ends.
-    public Transport transport(MemberId member, SimulatedRuntime process) {
+    public PeerTransport transport(MemberId member, SimulatedRuntime process) {
         return new SimulatedTransport(this, member, process);
     }
 

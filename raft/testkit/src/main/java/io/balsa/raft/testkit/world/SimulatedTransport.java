@@ -1,14 +1,14 @@
 package io.balsa.raft.testkit.world;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.GroupId;
-import io.balsa.raft.node.Transport;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.PeerTransport;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /// The transport of a member's process.
-final class SimulatedTransport implements Transport {
+final class SimulatedTransport implements PeerTransport {
     private final SimulatedNetwork network;
     private final MemberId member;
     private final SimulatedRuntime process;

@@ -6,19 +6,19 @@ import static io.balsa.raft.testkit.contract.ExampleEntries.voters;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.raft.core.Ballot;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.LogSlice;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.log.CheckedLogStore;
-import io.balsa.raft.log.DiskFullException;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.EntrySizeTable;
-import io.balsa.raft.log.LogStore;
-import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.MemoryLog;
-import io.balsa.raft.log.RecoveredLog;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.spi.DiskFullException;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.EntrySizeTable;
+import io.balsa.raft.spi.LogStore;
+import io.balsa.raft.spi.LogWrite;
+import io.balsa.raft.spi.RecoveredLog;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,9 @@
 package io.balsa.raft.testkit.contract;
 
 import io.balsa.raft.log.CheckedLogStore;
-import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.segment.SegmentedLog;
+import io.balsa.raft.spi.LogStore;
 
 import org.junit.jupiter.api.io.TempDir;
 

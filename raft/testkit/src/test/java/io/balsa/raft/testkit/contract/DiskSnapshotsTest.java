@@ -12,10 +12,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.testkit.world.PowerFailure;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 

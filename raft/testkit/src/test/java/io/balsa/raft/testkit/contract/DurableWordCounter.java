@@ -1,8 +1,8 @@
 package io.balsa.raft.testkit.contract;
 
-import io.balsa.raft.core.EntryId;
+import io.balsa.raft.StateView;
 import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.node.StateView;
+import io.balsa.raft.model.EntryId;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -2,13 +2,13 @@ package io.balsa.raft.testkit.contract;
 
 import static io.balsa.raft.testkit.contract.ExampleEntries.commandsOfSize;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogStore;
-import io.balsa.raft.log.LogWrite;
-import io.balsa.raft.log.RecoveredLog;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.shared.SharedLog;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogStore;
+import io.balsa.raft.spi.LogWrite;
+import io.balsa.raft.spi.RecoveredLog;
 
 import java.io.IOException;
 import java.util.List;

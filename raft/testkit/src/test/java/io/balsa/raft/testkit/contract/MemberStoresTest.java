@@ -10,19 +10,19 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.Ballot;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.log.CorruptLogException;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.spi.CorruptLogException;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogWrite;
 import io.balsa.raft.testkit.world.PowerFailure;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 

@@ -4,16 +4,16 @@ import static io.balsa.raft.testkit.contract.ExampleEntries.commandsOfSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.Ballot;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.log.CorruptLogException;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.spi.CorruptLogException;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogWrite;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 
 import org.junit.jupiter.api.Test;

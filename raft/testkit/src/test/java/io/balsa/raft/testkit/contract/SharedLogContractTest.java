@@ -1,7 +1,7 @@
 package io.balsa.raft.testkit.contract;
 
-import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.disk.MemoryDisk;
+import io.balsa.raft.spi.LogStore;
 
 import java.io.IOException;
 

@@ -2,13 +2,13 @@ package io.balsa.raft.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.Ballot;
-import io.balsa.raft.core.LogSlice;
 import io.balsa.raft.log.CheckedLogStore;
-import io.balsa.raft.log.DiskFullException;
-import io.balsa.raft.log.LogStore;
-import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.shared.SharedLog;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.spi.DiskFullException;
+import io.balsa.raft.spi.LogStore;
+import io.balsa.raft.spi.LogWrite;
 import io.balsa.raft.testkit.world.PowerFailure;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 

@@ -6,17 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.balsa.raft.core.Ballot;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.LogSlice;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.log.CorruptLogException;
-import io.balsa.raft.log.DiskFullException;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogStore;
-import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.shared.SharedLog;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.spi.CorruptLogException;
+import io.balsa.raft.spi.DiskFullException;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogStore;
+import io.balsa.raft.spi.LogWrite;
 import io.balsa.raft.testkit.world.PowerFailure;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 

@@ -3,8 +3,8 @@ package io.balsa.raft.testkit.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.Transport;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.testkit.network.TransportNetwork;
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.raft.testkit.world.DriftingClock;
@@ -65,13 +65,13 @@ class SimulatedTransportContractTest extends TransportContract {
         private final SimulatedNetwork network = perfect();
 
         @Override
-        public Transport open(MemberId member) {
+        public PeerTransport open(MemberId member) {
             return open(network, member);
         }
 
         /// Each cluster has its own network.
         @Override
-        public Transport openInOtherCluster(MemberId member) {
+        public PeerTransport openInOtherCluster(MemberId member) {
             return open(perfect(), member);
         }
 
@@ -84,7 +84,7 @@ class SimulatedTransportContractTest extends TransportContract {
                     (_, _, _) -> {});
         }
 
-        private Transport open(SimulatedNetwork network, MemberId member) {
+        private PeerTransport open(SimulatedNetwork network, MemberId member) {
             var processingDelays = new ProcessingDelays(new Delay(1, 0), new Delay(1, 0));
             var machine =
                     new SimulatedMachine(

@@ -2,9 +2,9 @@ package io.balsa.raft.testkit.contract;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.node.StateMachine;
-import io.balsa.raft.node.StateView;
+import io.balsa.raft.StateMachine;
+import io.balsa.raft.StateView;
+import io.balsa.raft.model.EntryId;
 
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

@@ -2,15 +2,15 @@ package io.balsa.raft.testkit.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.Role;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.Role;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.SnapshotOptions;
 import io.balsa.raft.node.SnapshotPolicy;
@@ -70,7 +70,7 @@ final class FileGroup {
                         new DriftingClock(0, 1),
                         new ProcessingDelays(DELAY, DELAY));
         private SimulatedRuntime process;
-        RaftNode<Result> node;
+        Node<Result> node;
         DurableFileRegisters registers;
 
         @SuppressWarnings("NullAway.Init") // See start().
@@ -91,7 +91,7 @@ final class FileGroup {
                             Observer.NONE);
             var snapshots = SnapshotOptions.of(SnapshotPolicy.MANUAL).withTransfer(LIMITS);
             var setup = RaftSetup.of(id, TIMING, voters(), environment, registers);
-            node = RaftNode.start(setup.withSnapshots(snapshots).checked());
+            node = Node.start(setup.withSnapshots(snapshots).checked());
         }
 
         void crash() {

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.node.RaftException;
-import io.balsa.raft.node.RaftState.SnapshotTransfer;
+import io.balsa.raft.RaftException;
+import io.balsa.raft.RaftState.SnapshotTransfer;
 import io.balsa.raft.testkit.simulation.FileGroup.Member;
 
 import org.junit.jupiter.api.BeforeEach;

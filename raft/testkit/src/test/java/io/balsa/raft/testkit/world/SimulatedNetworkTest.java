@@ -3,14 +3,14 @@ package io.balsa.raft.testkit.world;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.raft.GroupId;
 import io.balsa.raft.core.Check;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.LogSlice;
-import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Message;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.Transport;
+import io.balsa.raft.node.PeerTransport;
 
 import org.junit.jupiter.api.Test;
 
@@ -38,9 +38,9 @@ class SimulatedNetworkTest {
     private final SimulatedRuntime processOfTwo = boot();
     private final Inbox inboxOfOne = new Inbox();
     private final Inbox inboxOfTwo = new Inbox();
-    private final Transport.Link linkOfOne =
+    private final PeerTransport.Link linkOfOne =
             network.transport(ONE, boot()).join(GroupId.FIRST, inboxOfOne);
-    private final Transport.Link linkOfTwo =
+    private final PeerTransport.Link linkOfTwo =
             network.transport(TWO, processOfTwo).join(GroupId.FIRST, inboxOfTwo);
 
     @Test
@@ -154,7 +154,7 @@ class SimulatedNetworkTest {
         return message instanceof PeerMessage.ProposalAccepted(var number, _) ? number : 0;
     }
 
-    private static final class Inbox implements Transport.Receiver {
+    private static final class Inbox implements PeerTransport.Receiver {
         final List<Long> numbers = new ArrayList<>();
         final List<MemberId> unreachable = new ArrayList<>();
 

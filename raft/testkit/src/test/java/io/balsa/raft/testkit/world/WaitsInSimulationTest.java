@@ -2,16 +2,16 @@ package io.balsa.raft.testkit.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.RaftException;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.MemoryLog;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.RaftException;
-import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.Transport;
 import io.balsa.raft.node.metrics.Observer;
 
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,7 @@ class WaitsInSimulationTest {
                         new SplittableRandom(1),
                         Observer.NONE);
         var alone = Membership.ofVoters(new TreeMap<>(Map.of(one, "nowhere")));
-        var node = RaftNode.start(RaftSetup.<Integer>of(one, TIMING, alone, world, (_, _) -> 0));
+        var node = Node.start(RaftSetup.<Integer>of(one, TIMING, alone, world, (_, _) -> 0));
         var seen = new ArrayList<Long>();
         var _ = node.watch(state -> seen.add(state.appliedIndex()));
 
@@ -60,7 +60,7 @@ class WaitsInSimulationTest {
         assertThat(seen.getLast()).isEqualTo(2);
     }
 
-    private static final class NoopTransport implements Transport {
+    private static final class NoopTransport implements PeerTransport {
         @Override
         public Link join(GroupId group, Receiver receiver) {
             return new Link() {

@@ -2,8 +2,8 @@ package io.balsa.server.api.admin;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.service.membership.ClusterChange;
 import io.balsa.server.service.membership.ClusterChange.Conditional;
 import io.balsa.wire.v1.AddLearnerRequest;

@@ -2,12 +2,12 @@ package io.balsa.server.api.admin;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.balsa.raft.core.FollowerProgress;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.MembershipEntry;
-import io.balsa.raft.core.Role;
-import io.balsa.raft.node.RaftState;
-import io.balsa.raft.node.RaftState.FollowerStatus;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.RaftState.FollowerStatus;
+import io.balsa.raft.model.FollowerProgress;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.model.Role;
 import io.balsa.server.process.BuildInfo;
 import io.balsa.wire.v1.DiskState;
 import io.balsa.wire.v1.EntryId;
@@ -64,7 +64,7 @@ record AdminResponses(MemberAddressLookup addresses) {
 
     private Member member(
             MemberId id,
-            io.balsa.raft.core.Membership membership,
+            io.balsa.raft.model.Membership membership,
             @Nullable FollowerStatus follower) {
         var member =
                 Member.newBuilder()
@@ -121,7 +121,7 @@ record AdminResponses(MemberAddressLookup addresses) {
         };
     }
 
-    static EntryId entry(io.balsa.raft.core.EntryId id) {
+    static EntryId entry(io.balsa.raft.model.EntryId id) {
         return EntryId.newBuilder().setTerm(id.term()).setIndex(id.index()).build();
     }
 }

@@ -4,8 +4,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.kv.store.auth.AuthChange;
 import io.balsa.kv.store.command.Command;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipEntry;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.ServerStream;
 import io.balsa.server.service.auth.Login;

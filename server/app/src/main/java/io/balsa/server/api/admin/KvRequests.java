@@ -9,7 +9,7 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.RangeQuery;
-import io.balsa.raft.node.Consistency;
+import io.balsa.raft.Consistency;
 import io.balsa.server.api.etcd.SessionHeader;
 import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.store.IdempotencyToken;

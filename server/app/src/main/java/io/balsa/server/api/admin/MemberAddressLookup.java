@@ -1,8 +1,8 @@
 package io.balsa.server.api.admin;
 
 import io.balsa.kv.store.model.MemberAttributes;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
 import io.balsa.server.service.membership.Address;
 import io.balsa.wire.v1.MemberAddress;
 

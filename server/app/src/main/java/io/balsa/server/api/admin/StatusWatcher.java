@@ -1,6 +1,6 @@
 package io.balsa.server.api.admin;
 
-import io.balsa.raft.node.Subscription;
+import io.balsa.raft.Subscription;
 import io.balsa.server.api.binding.ServerStream;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.wire.v1.MemberStatus;

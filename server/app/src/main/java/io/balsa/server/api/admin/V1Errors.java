@@ -1,7 +1,7 @@
 package io.balsa.server.api.admin;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.net.limit.UnexpectedErrorLog;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;

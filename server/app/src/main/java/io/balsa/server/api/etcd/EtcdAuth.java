@@ -24,7 +24,7 @@ import io.balsa.kv.store.command.Command.ChangeAuth;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
-import io.balsa.raft.node.Consistency;
+import io.balsa.raft.Consistency;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.service.auth.Login;
 import io.balsa.server.service.auth.Passwords;

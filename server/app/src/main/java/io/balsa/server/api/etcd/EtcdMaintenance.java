@@ -5,8 +5,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.command.Command.RejectPuts;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.Consistency;
+import io.balsa.raft.Consistency;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.ServerStream;
 import io.balsa.server.service.admission.WorkClass;

@@ -1,6 +1,6 @@
 package io.balsa.server.api.etcd;
 
-import io.balsa.raft.core.ChangeRejection;
+import io.balsa.raft.model.ChangeRejection;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
 import io.grpc.Status;

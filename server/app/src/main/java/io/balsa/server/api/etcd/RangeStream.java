@@ -6,7 +6,7 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.RangeQuery.SortBy;
-import io.balsa.raft.node.Consistency;
+import io.balsa.raft.Consistency;
 import io.balsa.server.api.binding.ServerStream;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.StoreRequests;

@@ -1,8 +1,8 @@
 package io.balsa.server.api.etcd;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.Consistency;
+import io.balsa.raft.Consistency;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.StoreResult;

@@ -1,6 +1,6 @@
 package io.balsa.server.net.http;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.service.membership.Address;
 
 import java.util.function.Supplier;

@@ -2,7 +2,7 @@ package io.balsa.server.net.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
 package io.balsa.server.net.http;
 
-import io.balsa.raft.core.MembershipStatus;
-import io.balsa.raft.core.Role;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.MembershipStatus;
+import io.balsa.raft.model.Role;
 
 /// The name of a member's role in JSON.
 public final class RoleNames {

@@ -1,8 +1,8 @@
 package io.balsa.server.startup.etcd;
 
-import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;

@@ -22,14 +22,14 @@ import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.WorkLimits;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.raft.spi.Entry;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.lifecycle.RecoveryFiles;
 

@@ -2,15 +2,15 @@ package io.balsa.server.startup.salvage;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.log.CorruptLogException;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.LogRemains;
 import io.balsa.raft.log.repair.LogRemains.Piece;
 import io.balsa.raft.log.repair.LogRemains.Span;
 import io.balsa.raft.log.repair.SegmentFiles;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.spi.CorruptLogException;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogStore;
 
 import java.io.Closeable;
 import java.io.IOException;

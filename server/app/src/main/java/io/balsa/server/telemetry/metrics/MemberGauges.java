@@ -1,8 +1,8 @@
 package io.balsa.server.telemetry.metrics;
 
 import io.balsa.kv.store.StoreSpace.KeyStats;
-import io.balsa.raft.node.RaftNode;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.server.net.http.RoleNames;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -23,7 +23,7 @@ final class MemberGauges {
 
     private MemberGauges() {}
 
-    static void bind(MeterRegistry registry, RaftNode<?> node, Supplier<KeyStats> keyStats) {
+    static void bind(MeterRegistry registry, Node<?> node, Supplier<KeyStats> keyStats) {
         bindState(registry, node);
         bindCounters(registry, node);
         gauge(registry, "storage_keys", "keys", () -> keyStats.get().keys());
@@ -34,7 +34,7 @@ final class MemberGauges {
                 () -> keyStats.get().bytes());
     }
 
-    private static void bindState(MeterRegistry registry, RaftNode<?> node) {
+    private static void bindState(MeterRegistry registry, Node<?> node) {
         of(registry, node, "raft_current_term", "current Raft term", RaftState::term);
         of(registry, node, "raft_commit_index", "commit index", RaftState::commitIndex);
         of(registry, node, "raft_applied_index", "applied index", RaftState::appliedIndex);
@@ -56,7 +56,7 @@ final class MemberGauges {
         return state.lastEntry().index() - state.log().purged().index();
     }
 
-    private static void bindCounters(MeterRegistry registry, RaftNode<?> node) {
+    private static void bindCounters(MeterRegistry registry, Node<?> node) {
         count(registry, node, VOTES, Tags.of("granted", "true"), RaftCounter.VOTES_GRANTED);
         count(registry, node, VOTES, Tags.of("granted", "false"), RaftCounter.VOTES_REJECTED);
         count(registry, node, "storage_snapshots_built", Tags.empty(), RaftCounter.SNAPSHOTS_BUILT);
@@ -69,7 +69,7 @@ final class MemberGauges {
     }
 
     private static void count(
-            MeterRegistry registry, RaftNode<?> node, String name, Tags tags, RaftCounter counter) {
+            MeterRegistry registry, Node<?> node, String name, Tags tags, RaftCounter counter) {
         FunctionCounter.builder(name, node, member -> member.counters().of(counter))
                 .description(name.equals(VOTES) ? "responses to vote requests" : counter.what())
                 .tags(tags)
@@ -78,7 +78,7 @@ final class MemberGauges {
 
     private static void of(
             MeterRegistry registry,
-            RaftNode<?> node,
+            Node<?> node,
             String name,
             String what,
             ToDoubleFunction<RaftState> value) {

@@ -2,7 +2,7 @@ package io.balsa.server.telemetry.metrics;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.server.service.runtime.ServiceRuntime;
 

@@ -3,11 +3,11 @@ package io.balsa.server.telemetry.metrics;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.kv.store.model.LazyResult;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.Consistency;
 import io.balsa.raft.log.snapshot.SnapshotChain;
 import io.balsa.raft.micrometer.RaftMeters;
-import io.balsa.raft.node.Consistency;
-import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.node.metrics.EntryStage;
 import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.metrics.Observer;
@@ -140,7 +140,7 @@ public final class ServerMetrics implements AutoCloseable {
         recent.start(member.health()::exchangeSamples, member.environment().runtime());
     }
 
-    private void bindRecent(RaftNode<LazyResult> node) {
+    private void bindRecent(Node<LazyResult> node) {
         recent.rate(
                 "writes_per_second",
                 () -> storeMeters.successes(Access.WRITE) + storeMeters.successes(Access.DELETE));
@@ -155,7 +155,7 @@ public final class ServerMetrics implements AutoCloseable {
         recent.value("heap_bytes", () -> runtime.totalMemory() - runtime.freeMemory());
     }
 
-    private static Histogram stage(RaftNode<LazyResult> node, EntryStage stage) {
+    private static Histogram stage(Node<LazyResult> node, EntryStage stage) {
         return Objects.requireNonNull(node.stages().get(stage), "every stage is measured");
     }
 

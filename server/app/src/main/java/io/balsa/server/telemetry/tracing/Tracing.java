@@ -1,6 +1,6 @@
 package io.balsa.server.telemetry.tracing;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.service.store.WriteTracer;

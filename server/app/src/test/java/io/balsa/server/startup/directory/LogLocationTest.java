@@ -3,8 +3,8 @@ package io.balsa.server.startup.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.disk.DataDirectory;
+import io.balsa.raft.model.MemberId;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

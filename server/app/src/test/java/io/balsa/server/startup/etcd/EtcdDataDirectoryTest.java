@@ -7,11 +7,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.SegmentFiles;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogWrite;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

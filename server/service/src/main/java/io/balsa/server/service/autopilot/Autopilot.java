@@ -1,6 +1,6 @@
 package io.balsa.server.service.autopilot;
 
-import static io.balsa.raft.core.RaftOptions.PRIORITY_MAX;
+import static io.balsa.raft.core.ProtocolOptions.PRIORITY_MAX;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
@@ -8,11 +8,11 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.model.MemberAttributes;
-import io.balsa.raft.core.FollowerProgress.Phase;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Role;
-import io.balsa.raft.node.RaftNode;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.FollowerProgress.Phase;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Role;
+import io.balsa.raft.node.Node;
 import io.balsa.server.service.health.HealthMonitor;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.ClusterChange.Conditional;
@@ -70,7 +70,7 @@ public final class Autopilot {
     ///
     /// @param electionNanos its minimum election timeout
     public record Parts(
-            RaftNode<?> node,
+            Node<?> node,
             ReplicatedStore store,
             ClusterAdmin admin,
             HealthMonitor health,

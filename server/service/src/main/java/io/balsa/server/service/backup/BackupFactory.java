@@ -3,7 +3,7 @@ package io.balsa.server.service.backup;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.files.Pin;
-import io.balsa.raft.core.EntryId;
+import io.balsa.raft.model.EntryId;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 import io.balsa.server.service.store.ReplicatedStore;

@@ -8,7 +8,7 @@ import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.ValueAddress;
-import io.balsa.raft.node.Consistency;
+import io.balsa.raft.Consistency;
 import io.balsa.server.service.backup.ContinuousBackup.Parts;
 import io.balsa.server.service.backup.archive.ObjectName;
 import io.balsa.server.service.backup.format.BackupState;

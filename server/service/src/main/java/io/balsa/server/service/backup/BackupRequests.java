@@ -6,7 +6,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.model.Problem;
-import io.balsa.raft.node.Consistency;
+import io.balsa.raft.Consistency;
 import io.balsa.server.service.backup.snapshot.KvHash;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 import io.balsa.server.service.pipeline.AuditEvent;

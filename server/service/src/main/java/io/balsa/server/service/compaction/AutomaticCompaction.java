@@ -4,7 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.command.Command;
-import io.balsa.raft.node.Consistency;
+import io.balsa.raft.Consistency;
 import io.balsa.server.service.compaction.CompactionPolicy.KeyStats;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
 import io.balsa.server.service.runtime.Scheduler;

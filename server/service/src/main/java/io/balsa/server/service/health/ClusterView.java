@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.kv.store.model.MemberAttributes;
-import io.balsa.raft.core.DiskState;
-import io.balsa.raft.core.FollowerProgress.Phase;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.MembershipStatus;
-import io.balsa.raft.node.RaftState;
-import io.balsa.raft.node.RaftState.FollowerStatus;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.RaftState.FollowerStatus;
+import io.balsa.raft.model.DiskState;
+import io.balsa.raft.model.FollowerProgress.Phase;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipStatus;
 import io.balsa.server.service.health.PeerReports.Known;
 import io.balsa.wire.v1.ClusterHealth;
 import io.balsa.wire.v1.ClusterHealth.Member.State;

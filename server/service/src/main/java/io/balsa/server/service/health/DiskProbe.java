@@ -2,7 +2,7 @@ package io.balsa.server.service.health;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.raft.log.DiskFullException;
+import io.balsa.raft.spi.DiskFullException;
 import io.balsa.server.service.runtime.ServiceRuntime;
 
 import org.jspecify.annotations.Nullable;

@@ -3,11 +3,11 @@ package io.balsa.server.service.health;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.raft.core.LogTrust;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.Consistency;
+import io.balsa.raft.RaftState;
 import io.balsa.raft.core.Timing;
-import io.balsa.raft.node.Consistency;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.model.LogTrust;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.service.backup.ContinuousBackup;
 import io.balsa.server.service.backup.archive.Notice;
 import io.balsa.server.service.health.PeerReports.Known;

@@ -1,6 +1,6 @@
 package io.balsa.server.service.health;
 
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.RaftState;
 import io.balsa.server.service.runtime.Scheduler;
 
 import java.util.concurrent.atomic.AtomicInteger;

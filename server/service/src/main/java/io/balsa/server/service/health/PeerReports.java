@@ -3,8 +3,8 @@ package io.balsa.server.service.health;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.time.ClusterClock;
 import io.balsa.wire.v1.HealthReport;

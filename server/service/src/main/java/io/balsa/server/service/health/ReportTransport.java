@@ -2,13 +2,13 @@ package io.balsa.server.service.health;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.GroupId;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.RaftState;
-import io.balsa.raft.node.Transport;
-import io.balsa.raft.node.Transport.Link;
-import io.balsa.raft.node.Transport.Receiver;
+import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.node.PeerTransport.Link;
+import io.balsa.raft.node.PeerTransport.Receiver;
 import io.balsa.wire.v1.HealthReport;
 
 import org.jspecify.annotations.Nullable;
@@ -20,11 +20,11 @@ import java.util.SortedMap;
 
 /// The transport of one Raft node, which also carries health reports. It drops the node's messages
 /// until [#admit]. Thread-safe.
-public final class ReportTransport implements Transport {
+public final class ReportTransport implements PeerTransport {
     /// A report takes a few hundred bytes, and the leader's about as much for each problem.
     private static final int REPORT_BYTES_MAX = 256 << 10;
 
-    private final Transport transport;
+    private final PeerTransport transport;
 
     private volatile @Nullable Link link;
 
@@ -35,7 +35,7 @@ public final class ReportTransport implements Transport {
 
     private volatile boolean isAdmitted;
 
-    public ReportTransport(Transport transport) {
+    public ReportTransport(PeerTransport transport) {
         this.transport = transport;
     }
 

@@ -2,7 +2,7 @@ package io.balsa.server.service.join;
 
 import static java.util.Collections.unmodifiableSortedMap;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.membership.PeerUrls;
 

@@ -5,11 +5,11 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.balsa.kv.store.command.Command.PublishMember;
 import io.balsa.kv.store.model.MemberAttributes;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.Role;
-import io.balsa.raft.node.Consistency;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.Consistency;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.Role;
 import io.balsa.server.service.autopilot.Autopilot;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.ClusterChange.AddNewMember;

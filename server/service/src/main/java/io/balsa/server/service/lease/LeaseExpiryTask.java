@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.balsa.kv.store.command.Command.CheckpointLeases;
 import io.balsa.kv.store.command.Command.Remaining;
 import io.balsa.kv.store.lease.LeaseClock;
-import io.balsa.raft.core.DiskState;
+import io.balsa.raft.model.DiskState;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 

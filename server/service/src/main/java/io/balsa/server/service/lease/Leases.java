@@ -18,7 +18,7 @@ import io.balsa.kv.store.model.KeyValueList;
 import io.balsa.kv.store.model.KvResult.LeaseResult;
 import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.Problem;
-import io.balsa.raft.node.Consistency;
+import io.balsa.raft.Consistency;
 import io.balsa.server.service.admission.WorkClass;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Request;

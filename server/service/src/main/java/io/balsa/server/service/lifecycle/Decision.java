@@ -1,7 +1,7 @@
 package io.balsa.server.service.lifecycle;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.Identity;
 import io.balsa.server.service.membership.Address;
 import io.balsa.wire.v1.JoinRequest;

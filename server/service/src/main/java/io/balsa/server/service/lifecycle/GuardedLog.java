@@ -1,11 +1,11 @@
 package io.balsa.server.service.lifecycle;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogStore;
-import io.balsa.raft.log.LogWrite;
-import io.balsa.raft.log.RecoveredLog;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogStore;
+import io.balsa.raft.spi.LogWrite;
+import io.balsa.raft.spi.RecoveredLog;
 import io.balsa.wire.v1.JoinResponse;
 
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.balsa.server.service.lifecycle;
 
-import io.balsa.raft.core.Ballot;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.Membership;
 import io.balsa.raft.transport.Identity;
 import io.balsa.wire.v1.JoinResponse;
 

@@ -1,6 +1,6 @@
 package io.balsa.server.service.lifecycle;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.Identity;
 import io.balsa.server.service.autopilot.AutopilotSettings;
 import io.balsa.server.service.membership.Address;

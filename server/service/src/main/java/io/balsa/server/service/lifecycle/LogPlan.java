@@ -1,9 +1,9 @@
 package io.balsa.server.service.lifecycle;
 
-import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.repair.LogRemains;
 import io.balsa.raft.log.repair.LogRemains.Piece;
 import io.balsa.raft.log.repair.LogRemains.Span;
+import io.balsa.raft.model.EntryId;
 import io.balsa.wire.v1.JoinResponse;
 
 import org.jspecify.annotations.Nullable;

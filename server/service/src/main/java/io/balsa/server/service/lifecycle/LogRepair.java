@@ -4,10 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.repair.LogRemains;
@@ -19,6 +16,9 @@ import io.balsa.raft.log.snapshot.MemorySnapshots;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.spi.Entry;
 import io.balsa.server.service.lifecycle.Decision.Ask;
 import io.balsa.server.service.membership.Address;
 import io.balsa.wire.v1.JoinRequest;

@@ -2,10 +2,10 @@ package io.balsa.server.service.lifecycle;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.GrowingFile;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.transport.Identity;
 import io.balsa.wire.v1.JoinResponse;
 

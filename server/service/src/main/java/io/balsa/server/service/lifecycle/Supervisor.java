@@ -6,14 +6,14 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.LogTrust;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.RaftState;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.snapshot.SnapshotStore;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogTrust;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.PrintableText;
 import io.balsa.server.service.join.JoinRequests;

@@ -3,8 +3,8 @@ package io.balsa.server.service.lifecycle;
 import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.joining;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.Identity;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.request.FailureCauses;

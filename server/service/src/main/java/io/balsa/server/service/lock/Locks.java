@@ -9,7 +9,7 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Operation.DeleteRange;
 import io.balsa.kv.store.model.Operation.Txn;
 import io.balsa.kv.store.model.RangeQuery;
-import io.balsa.raft.node.Consistency;
+import io.balsa.raft.Consistency;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Call;

@@ -10,14 +10,14 @@ import io.balsa.kv.store.lease.LeaseClock;
 import io.balsa.kv.store.model.KvLimits;
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.kv.store.model.MemberAttributes;
-import io.balsa.raft.core.LogTrust;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Role;
-import io.balsa.raft.node.Consistency;
-import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.Consistency;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.Subscription;
+import io.balsa.raft.model.LogTrust;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Role;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.RaftState;
-import io.balsa.raft.node.Subscription;
 import io.balsa.server.service.admission.AdmissionController;
 import io.balsa.server.service.auth.AdminPolicy;
 import io.balsa.server.service.auth.Authenticator;
@@ -88,7 +88,7 @@ public final class Member implements AutoCloseable {
     private final MemberSettings settings;
     private final MemberEnvironment environment;
     private final Scheduler scheduler;
-    private final RaftNode<LazyResult> node;
+    private final Node<LazyResult> node;
     private final RequestDeadlines deadlines;
     private final ReplicatedStore store;
     private final MemberPublication publication;
@@ -126,7 +126,7 @@ public final class Member implements AutoCloseable {
     /// The Raft node that the services are built on.
     private record Core(
             RaftSetup<LazyResult> setup,
-            RaftNode<LazyResult> node,
+            Node<LazyResult> node,
             KvStore replica,
             LeaseClock leaseClock,
             CompactionLog compactions,
@@ -200,7 +200,7 @@ public final class Member implements AutoCloseable {
         var compactions = new CompactionLog();
         replica.listenToCompactions(compactions);
         var reports = new ReportTransport(raft.environment().transport());
-        var node = RaftNode.start(raft.withTransport(reports));
+        var node = Node.start(raft.withTransport(reports));
         node.switches().promote(false); // Until QuotaReplication has seen that the store fits.
         try {
             var member =
@@ -552,7 +552,7 @@ public final class Member implements AutoCloseable {
         return environment;
     }
 
-    public RaftNode<LazyResult> node() {
+    public Node<LazyResult> node() {
         return node;
     }
 

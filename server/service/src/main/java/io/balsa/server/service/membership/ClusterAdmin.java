@@ -2,18 +2,18 @@ package io.balsa.server.service.membership;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import io.balsa.raft.core.ChangeRejection;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.MembershipEntry;
-import io.balsa.raft.core.Role;
-import io.balsa.raft.node.Consistency;
-import io.balsa.raft.node.RaftException;
-import io.balsa.raft.node.RaftNode;
-import io.balsa.raft.node.RaftState;
-import io.balsa.raft.node.RequestOptions;
-import io.balsa.raft.node.Subscription;
+import io.balsa.raft.Consistency;
+import io.balsa.raft.RaftException;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.RequestOptions;
+import io.balsa.raft.Subscription;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.model.Role;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.server.service.membership.ClusterChange.AddLearner;
 import io.balsa.server.service.membership.ClusterChange.Conditional;
@@ -40,11 +40,11 @@ import java.util.function.UnaryOperator;
 /// Futures fail with a [RequestFailure]. While there is no leader or another change is in progress,
 /// a request is retried until it times out. Nothing here blocks.
 public final class ClusterAdmin {
-    private final RaftNode<?> node;
+    private final Node<?> node;
     private final RequestDeadlines deadlines;
 
     /// The cluster of `node`.
-    public ClusterAdmin(RaftNode<?> node, RequestDeadlines deadlines) {
+    public ClusterAdmin(Node<?> node, RequestDeadlines deadlines) {
         this.node = node;
         this.deadlines = deadlines;
     }

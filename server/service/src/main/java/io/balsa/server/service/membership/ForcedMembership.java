@@ -2,18 +2,18 @@ package io.balsa.server.service.membership;
 
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command;
-import io.balsa.raft.core.Ballot;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.LogSlice;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogStore;
-import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.snapshot.SnapshotStore;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogStore;
+import io.balsa.raft.spi.LogWrite;
 
 import org.jspecify.annotations.Nullable;
 

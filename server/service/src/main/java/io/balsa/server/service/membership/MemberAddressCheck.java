@@ -1,9 +1,9 @@
 package io.balsa.server.service.membership;
 
-import io.balsa.raft.core.ChangeRejection;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.node.RaftException;
+import io.balsa.raft.RaftException;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
 

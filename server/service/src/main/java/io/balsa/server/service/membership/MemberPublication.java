@@ -7,8 +7,8 @@ import io.balsa.kv.store.command.Command.ForgetMember;
 import io.balsa.kv.store.command.Command.PublishMember;
 import io.balsa.kv.store.command.Command.SetPeerUrls;
 import io.balsa.kv.store.model.MemberAttributes;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 

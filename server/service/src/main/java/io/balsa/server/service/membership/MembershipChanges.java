@@ -1,8 +1,8 @@
 package io.balsa.server.service.membership;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.MembershipChange;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipChange;
 import io.balsa.server.service.membership.ClusterChange.AddLearner;
 import io.balsa.server.service.membership.ClusterChange.AddNewMember;
 import io.balsa.server.service.membership.ClusterChange.Immediate;

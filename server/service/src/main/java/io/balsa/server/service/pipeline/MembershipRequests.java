@@ -2,8 +2,8 @@ package io.balsa.server.service.pipeline;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipEntry;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.ClusterChange;
 import io.balsa.server.service.request.FailureCategory;

@@ -1,8 +1,8 @@
 package io.balsa.server.service.request;
 
-import io.balsa.raft.core.MembershipStatus;
-import io.balsa.raft.core.Role;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.MembershipStatus;
+import io.balsa.raft.model.Role;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,9 +4,9 @@ import io.balsa.kv.store.SizeViolation;
 import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.ValueUnavailableException;
-import io.balsa.raft.core.ChangeRejection;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.RaftException;
+import io.balsa.raft.RaftException;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.MemberId;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.balsa.server.service.request;
 
 import io.balsa.kv.store.model.ValueUnavailableException;
-import io.balsa.raft.core.ChangeRejection;
-import io.balsa.raft.node.RaftException;
+import io.balsa.raft.RaftException;
+import io.balsa.raft.model.ChangeRejection;
 import io.balsa.server.service.request.RequestFailure.Outcome;
 
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.balsa.server.service.store;
 
-import io.balsa.raft.core.LogTrust;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.LogTrust;
 
 import org.jspecify.annotations.Nullable;
 

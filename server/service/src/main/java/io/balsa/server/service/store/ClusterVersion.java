@@ -2,9 +2,9 @@ package io.balsa.server.service.store;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.command.Command.RaiseVersion;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.Consistency;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.Consistency;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
 

@@ -1,8 +1,8 @@
 package io.balsa.server.service.store;
 
 import io.balsa.kv.store.model.Quota;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.RaftException;
+import io.balsa.raft.RaftException;
+import io.balsa.raft.model.MemberId;
 
 import org.jspecify.annotations.Nullable;
 

@@ -9,7 +9,7 @@ import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
-import io.balsa.raft.node.Consistency;
+import io.balsa.raft.Consistency;
 import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.request.RequestFailure;
 

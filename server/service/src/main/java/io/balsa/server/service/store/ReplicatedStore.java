@@ -27,13 +27,13 @@ import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.StoreCounters;
 import io.balsa.kv.store.model.WorkLimits;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.Applied;
-import io.balsa.raft.node.Consistency;
-import io.balsa.raft.node.RaftNode;
-import io.balsa.raft.node.RaftState;
-import io.balsa.raft.node.RequestOptions;
+import io.balsa.raft.Applied;
+import io.balsa.raft.Consistency;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.RequestOptions;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.Node;
 import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.NotAMember;
@@ -78,7 +78,7 @@ public final class ReplicatedStore {
 
     private static final RequestOptions UNCOPIED = ONCE.uncopied();
 
-    private final RaftNode<LazyResult> node;
+    private final Node<LazyResult> node;
     private final KvStore store;
     private final RequestDeadlines deadlines;
     private volatile Options options;
@@ -94,7 +94,7 @@ public final class ReplicatedStore {
 
     /// The store of a member that has just started.
     public ReplicatedStore(
-            RaftNode<LazyResult> node, KvStore store, RequestDeadlines deadlines, Options options) {
+            Node<LazyResult> node, KvStore store, RequestDeadlines deadlines, Options options) {
         this.node = node;
         this.store = store;
         this.deadlines = deadlines;

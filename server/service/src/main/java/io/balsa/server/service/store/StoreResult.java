@@ -14,7 +14,7 @@ import io.balsa.kv.store.model.KvResult.SettingResult;
 import io.balsa.kv.store.model.KvResult.TxnResult;
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.kv.store.model.ValueLoading;
-import io.balsa.raft.core.EntryId;
+import io.balsa.raft.model.EntryId;
 import io.balsa.server.service.request.RequestFailure;
 
 import org.jspecify.annotations.Nullable;

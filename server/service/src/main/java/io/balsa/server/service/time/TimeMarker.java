@@ -6,7 +6,7 @@ import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.RevisionTimes;
 import io.balsa.kv.store.command.RevisionTimes.Mark;
-import io.balsa.raft.node.Consistency;
+import io.balsa.raft.Consistency;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 

@@ -2,7 +2,7 @@ package io.balsa.server.service.upkeep;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.raft.node.Consistency;
+import io.balsa.raft.Consistency;
 import io.balsa.raft.node.SnapshotPolicy;
 import io.balsa.raft.node.Trigger;
 import io.balsa.server.service.runtime.Scheduler;

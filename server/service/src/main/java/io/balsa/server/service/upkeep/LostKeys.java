@@ -6,7 +6,7 @@ import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.kv.store.index.OrderedKeyValues;
 import io.balsa.kv.store.model.KeyRange;
-import io.balsa.raft.node.Consistency;
+import io.balsa.raft.Consistency;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;

@@ -10,8 +10,8 @@ import io.balsa.kv.store.files.Rebuild;
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.kv.store.files.Upkeep.Statistics;
 import io.balsa.kv.store.model.ValueAddress.Range;
-import io.balsa.raft.core.Role;
-import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.model.Role;
+import io.balsa.raft.node.Node;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ final class Repair implements Closeable {
 
     private final Upkeep files;
     private final ReplicatedStore store;
-    private final RaftNode<?> node;
+    private final Node<?> node;
     private final Runnable wake;
 
     /// The files that this round has yet to try.
@@ -58,7 +58,7 @@ final class Repair implements Closeable {
     private final AtomicLong replacedFiles = new AtomicLong();
 
     /// @param wake makes the owner call [#advance] soon
-    Repair(Upkeep files, ReplicatedStore store, RaftNode<?> node, Runnable wake, long now) {
+    Repair(Upkeep files, ReplicatedStore store, Node<?> node, Runnable wake, long now) {
         this.files = files;
         this.store = store;
         this.node = node;

@@ -5,8 +5,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.kv.store.files.Upkeep.Statistics;
-import io.balsa.raft.core.DiskState;
-import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.model.DiskState;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.server.service.compaction.CompactionLog;
@@ -62,7 +62,7 @@ public final class UpkeepTask implements AutoCloseable {
 
     /// What the task needs of its member.
     public record Parts(
-            Upkeep files, ReplicatedStore store, RaftNode<?> node, CompactionLog compactions) {}
+            Upkeep files, ReplicatedStore store, Node<?> node, CompactionLog compactions) {}
 
     /// How far the scrub and the repairs have come.
     ///

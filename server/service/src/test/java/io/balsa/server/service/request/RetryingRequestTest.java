@@ -6,9 +6,9 @@ import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.kv.store.model.Problem;
-import io.balsa.raft.core.ChangeRejection;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.node.RaftException;
+import io.balsa.raft.RaftException;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.EntryId;
 import io.balsa.server.service.request.RequestFailure.Outcome;
 import io.balsa.server.service.request.RetryingRequest.Kind;
 import io.balsa.server.service.runtime.TestRuntime;

@@ -1,20 +1,20 @@
 package io.balsa.server.service.store;
 
-import static io.balsa.raft.core.LogTrust.PROVEN;
-import static io.balsa.raft.core.LogTrust.UNPROVEN;
+import static io.balsa.raft.model.LogTrust.PROVEN;
+import static io.balsa.raft.model.LogTrust.UNPROVEN;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.DiskState;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.LogTrust;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.MembershipEntry;
-import io.balsa.raft.core.MembershipStatus;
-import io.balsa.raft.core.Role;
-import io.balsa.raft.node.RaftState;
-import io.balsa.raft.node.RaftState.LogState;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.RaftState.LogState;
+import io.balsa.raft.model.DiskState;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogTrust;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.model.MembershipStatus;
+import io.balsa.raft.model.Role;
 
 import org.junit.jupiter.api.Test;
 

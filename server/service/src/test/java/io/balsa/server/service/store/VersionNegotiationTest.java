@@ -9,9 +9,9 @@ import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command.RaiseVersion;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.disk.MemoryDisk;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
 
 import org.junit.jupiter.api.Test;
 

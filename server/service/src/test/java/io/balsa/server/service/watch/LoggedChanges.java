@@ -14,8 +14,8 @@ import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.kv.store.mvcc.CompactedRevisionException;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
-import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.disk.MemoryDisk;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.testkit.world.DirectTransfer;
 
 import java.io.ByteArrayInputStream;

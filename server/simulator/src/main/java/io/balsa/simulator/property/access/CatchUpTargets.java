@@ -3,7 +3,7 @@ package io.balsa.simulator.property.access;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.raft.core.LogTrust;
+import io.balsa.raft.model.LogTrust;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 

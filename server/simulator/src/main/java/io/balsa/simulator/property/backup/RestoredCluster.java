@@ -4,7 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.StoreContent;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.server.startup.StartException;

@@ -2,7 +2,7 @@ package io.balsa.simulator.property.keys;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.network.CallObserver;

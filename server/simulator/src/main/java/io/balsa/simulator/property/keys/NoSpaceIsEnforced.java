@@ -4,7 +4,7 @@ import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.Quota;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.property.Property;
 import io.balsa.simulator.world.World;

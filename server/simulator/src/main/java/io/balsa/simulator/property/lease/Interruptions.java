@@ -2,7 +2,7 @@ package io.balsa.simulator.property.lease;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.raft.core.DiskState;
+import io.balsa.raft.model.DiskState;
 import io.balsa.simulator.cluster.ClusterSettings;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;

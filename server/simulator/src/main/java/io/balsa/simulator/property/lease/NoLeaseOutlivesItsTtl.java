@@ -6,7 +6,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.Command.GrantLease;
 import io.balsa.kv.store.lease.Lease;
-import io.balsa.raft.core.DiskState;
+import io.balsa.raft.model.DiskState;
 import io.balsa.simulator.cluster.ClusterSettings;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.cluster.SimulatedCluster;

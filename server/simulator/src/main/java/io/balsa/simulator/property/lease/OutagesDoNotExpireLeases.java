@@ -7,7 +7,7 @@ import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.Command.CheckpointLeases;
 import io.balsa.kv.store.command.Command.GrantLease;
 import io.balsa.kv.store.model.KvResult.LeaseResult;
-import io.balsa.raft.core.Role;
+import io.balsa.raft.model.Role;
 import io.balsa.simulator.cluster.ClusterSettings;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.cluster.SimulatedCluster;

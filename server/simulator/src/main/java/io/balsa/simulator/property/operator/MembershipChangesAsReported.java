@@ -1,7 +1,7 @@
 package io.balsa.simulator.property.operator;
 
-import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipEntry;
 import io.balsa.simulator.cluster.CommittedMemberships;
 import io.balsa.simulator.property.Property;
 import io.balsa.simulator.world.World;

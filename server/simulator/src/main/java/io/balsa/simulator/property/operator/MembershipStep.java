@@ -1,7 +1,7 @@
 package io.balsa.simulator.property.operator;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
 
 import java.util.List;
 import java.util.Locale;

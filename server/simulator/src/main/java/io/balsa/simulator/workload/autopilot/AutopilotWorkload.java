@@ -3,7 +3,7 @@ package io.balsa.simulator.workload.autopilot;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.stream.Collectors.toCollection;
 
-import io.balsa.raft.core.LogTrust;
+import io.balsa.raft.model.LogTrust;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.property.autopilot.AutomaticChanges;

@@ -1,7 +1,7 @@
 package io.balsa.simulator.workload.operator;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipEntry;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.property.operator.MembershipChangesAsReported.Outcome;

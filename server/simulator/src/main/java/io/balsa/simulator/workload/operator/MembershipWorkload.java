@@ -3,8 +3,8 @@ package io.balsa.simulator.workload.operator;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.stream.Collectors.joining;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
 import io.balsa.simulator.cluster.CommittedMemberships;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;

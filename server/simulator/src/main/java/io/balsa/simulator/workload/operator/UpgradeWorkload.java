@@ -2,7 +2,7 @@ package io.balsa.simulator.workload.operator;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.service.store.ClusterVersion;
 import io.balsa.simulator.cluster.CommittedMemberships;
 import io.balsa.simulator.cluster.SimulatedApiClient;

@@ -43,7 +43,7 @@ import io.balsa.kv.store.model.RangeQuery.Span;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.WorkLimits;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

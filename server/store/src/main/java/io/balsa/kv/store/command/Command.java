@@ -10,7 +10,7 @@ import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.WorkLimits;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.GrowingFile;
-import io.balsa.raft.node.StateFiles;
+import io.balsa.raft.spi.StateFiles;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.balsa.kv.store.files;
 
-import static io.balsa.raft.node.StateFiles.BLOCK_BYTES_MAX;
+import static io.balsa.raft.spi.StateFiles.BLOCK_BYTES_MAX;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -9,7 +9,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.DiskFile;
-import io.balsa.raft.node.StateFiles;
+import io.balsa.raft.spi.StateFiles;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,8 +6,8 @@ import io.balsa.kv.store.model.LostChanges;
 import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.ValueSource;
 import io.balsa.kv.store.model.ValueUnavailableException;
-import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.spi.DiskFullException;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.ValueAddress;
-import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.DiskFile;
 import io.balsa.raft.log.disk.GrowingFile;
+import io.balsa.raft.spi.DiskFullException;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.LostChanges;
 import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.node.StateFiles;
 import io.balsa.raft.node.metrics.Histogram;
+import io.balsa.raft.spi.StateFiles;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package io.balsa.kv.store.snapshot;
 
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.kv.store.mvcc.ReadView;
-import io.balsa.raft.node.StateView;
+import io.balsa.raft.StateView;
 
 import java.io.IOException;
 import java.io.OutputStream;

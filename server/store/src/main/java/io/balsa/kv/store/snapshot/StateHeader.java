@@ -10,7 +10,7 @@ import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.mvcc.HistorySize;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
 import io.balsa.kv.store.session.Sessions;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 
 import java.util.List;
 import java.util.SortedMap;

@@ -9,7 +9,7 @@ import io.balsa.kv.store.model.VersionFormat;
 import io.balsa.kv.store.mvcc.KeyVersion;
 import io.balsa.kv.store.session.SessionState;
 import io.balsa.kv.store.session.Sessions;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 
 import org.jspecify.annotations.Nullable;
 

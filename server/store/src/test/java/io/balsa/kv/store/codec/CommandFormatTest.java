@@ -31,7 +31,7 @@ import io.balsa.kv.store.model.RangeQuery.SortBy;
 import io.balsa.kv.store.model.RangeQuery.Span;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.WorkLimits;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 
 import org.junit.jupiter.api.Test;
 

@@ -19,7 +19,7 @@ import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.WorkLimits;
-import io.balsa.raft.core.EntryId;
+import io.balsa.raft.model.EntryId;
 
 import org.junit.jupiter.api.Test;
 

@@ -11,7 +11,7 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.RangeQuery;
-import io.balsa.raft.core.EntryId;
+import io.balsa.raft.model.EntryId;
 import io.balsa.server.VirtualMembers;
 import io.balsa.server.service.backup.archive.BackupReader;
 import io.balsa.server.service.backup.archive.RestoreTarget;

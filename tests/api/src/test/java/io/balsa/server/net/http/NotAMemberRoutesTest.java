@@ -2,7 +2,7 @@ package io.balsa.server.net.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.MembershipStatus;
+import io.balsa.raft.model.MembershipStatus;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.simulator.cluster.SimulatedServer;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.LogTrust;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Role;
+import io.balsa.raft.model.LogTrust;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Role;
 import io.balsa.server.VirtualMembers;
 import io.balsa.simulator.cluster.JoinNetwork;
 import io.balsa.simulator.cluster.SimulatedCluster;

@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.joining;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.VirtualMembers;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.startup.RestoredDirectory;

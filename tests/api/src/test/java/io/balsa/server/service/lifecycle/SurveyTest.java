@@ -2,7 +2,7 @@ package io.balsa.server.service.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.EntryId;
+import io.balsa.raft.model.EntryId;
 import io.balsa.wire.v1.JoinResponse;
 
 import org.junit.jupiter.api.Test;

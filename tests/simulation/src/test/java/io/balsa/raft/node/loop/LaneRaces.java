@@ -5,24 +5,24 @@ import static io.balsa.verification.race.RaceCheck.inParallel;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.Applied;
+import io.balsa.raft.RaftException;
+import io.balsa.raft.StateMachine;
 import io.balsa.raft.core.Timing;
-import io.balsa.raft.log.Entry;
-import io.balsa.raft.log.LogStore;
-import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.MemoryLog;
-import io.balsa.raft.log.RecoveredLog;
-import io.balsa.raft.node.Applied;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.NodeLimits;
-import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.StateMachine;
 import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.PendingRequest;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.runtime.ThreadRuntime;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogStore;
+import io.balsa.raft.spi.LogWrite;
+import io.balsa.raft.spi.RecoveredLog;
 import io.balsa.raft.testkit.network.MemoryNetwork;
 import io.balsa.verification.race.CheckedLane;
 

@@ -2,7 +2,7 @@ package io.balsa.server.api.admin.health;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import io.balsa.raft.core.DiskState;
+import io.balsa.raft.model.DiskState;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;

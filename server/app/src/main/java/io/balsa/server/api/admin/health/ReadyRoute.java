@@ -2,7 +2,7 @@ package io.balsa.server.api.admin.health;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.balsa.raft.core.MemberId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;

@@ -2,8 +2,8 @@ package io.balsa.server.api.admin.health;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import io.balsa.raft.core.MembershipStatus;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.MembershipStatus;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;

@@ -1,6 +1,6 @@
 package io.balsa.server.api.compat.failover;
 
-import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.model.MembershipEntry;
 import io.balsa.server.net.http.BadRequest;
 import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;

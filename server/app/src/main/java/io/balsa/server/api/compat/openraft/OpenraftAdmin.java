@@ -3,8 +3,8 @@ package io.balsa.server.api.compat.openraft;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipEntry;
 import io.balsa.server.net.http.BadRequest;
 import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;

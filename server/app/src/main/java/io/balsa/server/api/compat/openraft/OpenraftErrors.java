@@ -1,6 +1,6 @@
 package io.balsa.server.api.compat.openraft;
 
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.RaftState;
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;

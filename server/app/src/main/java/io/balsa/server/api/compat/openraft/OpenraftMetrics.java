@@ -5,9 +5,9 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.balsa.raft.core.MembershipEntry;
-import io.balsa.raft.core.Role;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.model.Role;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;

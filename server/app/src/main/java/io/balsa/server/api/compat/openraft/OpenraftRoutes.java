@@ -2,7 +2,7 @@ package io.balsa.server.api.compat.openraft;
 
 import static io.balsa.server.net.http.HttpMethod.POST;
 
-import io.balsa.raft.node.Consistency;
+import io.balsa.raft.Consistency;
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.api.compat.openraft.OpenraftRead.Form;
 import io.balsa.server.net.http.LocalMember;

@@ -3,11 +3,11 @@ package io.balsa.server.telemetry.metrics.etcd;
 import static io.balsa.server.telemetry.metrics.etcd.Distribution.seconds;
 
 import io.balsa.kv.store.model.StoreCounters.Counter;
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Role;
-import io.balsa.raft.node.RaftNode;
-import io.balsa.raft.node.RaftState;
-import io.balsa.raft.node.Subscription;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.Subscription;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Role;
+import io.balsa.raft.node.Node;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.telemetry.metrics.etcd.Exposition.Labels;
@@ -18,7 +18,7 @@ import java.util.Set;
 
 /// The member's role, its proposals and its log, and what etcd counts only on the leader.
 final class ConsensusMetrics implements AutoCloseable {
-    private final RaftNode<?> node;
+    private final Node<?> node;
     private final ReplicatedStore store;
     private final Subscription subscription;
 
@@ -49,7 +49,7 @@ final class ConsensusMetrics implements AutoCloseable {
         }
     }
 
-    ConsensusMetrics(RaftNode<?> node, ReplicatedStore store) {
+    ConsensusMetrics(Node<?> node, ReplicatedStore store) {
         this.node = node;
         this.store = store;
         this.subscription = node.watchGroup(this::onState);

@@ -2,8 +2,8 @@ package io.balsa.server.telemetry.metrics.etcd;
 
 import static io.balsa.server.telemetry.metrics.etcd.Distribution.seconds;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.TransportStatistics;
 import io.balsa.raft.transport.TransportStatistics.Peer;
 import io.balsa.server.telemetry.metrics.etcd.Exposition.Labels;

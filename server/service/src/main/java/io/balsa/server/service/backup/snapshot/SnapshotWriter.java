@@ -8,7 +8,7 @@ import com.google.protobuf.CodedOutputStream;
 import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.ValueUnavailableException;
-import io.balsa.raft.core.EntryId;
+import io.balsa.raft.model.EntryId;
 import io.balsa.server.service.backup.snapshot.BoltWriter.Bucket;
 import io.balsa.server.service.backup.snapshot.BoltWriter.EntryConsumer;
 import io.balsa.server.service.codec.Sha256;

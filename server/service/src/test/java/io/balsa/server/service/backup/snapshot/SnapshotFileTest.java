@@ -25,8 +25,8 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.DeleteRange;
 import io.balsa.kv.store.model.Operation.Put;
-import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.model.EntryId;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.codec.Sha256;
 

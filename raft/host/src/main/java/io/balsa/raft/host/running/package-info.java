@@ -1,6 +1,0 @@
-/// The implementation of a host. Start with [RunningHost]. Only [SharedThreads] knows real threads
-/// and the real clock, so everything else runs in the simulator.
-@NullMarked
-package io.balsa.raft.host.running;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package io.balsa.raft.node;
-
-import io.balsa.raft.core.EntryId;
-
-/// A committed command with its result.
-///
-/// @param id its entry in the log
-/// @param result the state machine's result
-public record Applied<R>(EntryId id, R result) {}

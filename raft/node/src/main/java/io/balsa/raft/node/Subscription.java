@@ -1,7 +1,0 @@
-package io.balsa.raft.node;
-
-/// The subscription of a listener. Close it to unsubscribe; a call in progress may still finish.
-public interface Subscription extends AutoCloseable {
-    @Override
-    void close();
-}

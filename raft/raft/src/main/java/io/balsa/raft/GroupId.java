@@ -1,0 +1,7 @@
+package io.balsa.raft;
+
+/// Identifies a Raft group among those that share a process and its connections.
+public record GroupId(long value) {
+    /// The default, for a process with a single group.
+    public static final GroupId FIRST = new GroupId(1);
+}

@@ -1,0 +1,23 @@
+package io.balsa.raft;
+
+import io.balsa.raft.model.MemberId;
+
+import java.util.SortedSet;
+
+/// A point-in-time summary of a host.
+///
+/// @param groups the replicas on this host, running or not
+/// @param stopped those that were stopped or have failed
+/// @param leaders those that lead their group
+/// @param leaderless those that are running and know no leader
+/// @param quiescent those that are silent because their group is idle
+/// @param memoryBytes how much of [HostOptions#memoryBytesMax] is in use
+/// @param liveHosts the hosts that this one hears from, including itself
+public record HostStatus(
+        int groups,
+        int stopped,
+        int leaders,
+        int leaderless,
+        int quiescent,
+        long memoryBytes,
+        SortedSet<MemberId> liveHosts) {}

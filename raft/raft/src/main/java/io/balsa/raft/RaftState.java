@@ -1,0 +1,168 @@
+package io.balsa.raft;
+
+import static java.util.Collections.unmodifiableSortedMap;
+
+import io.balsa.raft.log.snapshot.SnapshotId;
+import io.balsa.raft.model.DiskState;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.FollowerProgress;
+import io.balsa.raft.model.LogTrust;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.model.MembershipStatus;
+import io.balsa.raft.model.Role;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.SortedMap;
+
+/// A point-in-time view of a member and of what it knows about its group.
+///
+/// @param member the member
+/// @param membershipStatus its relation to the group
+/// @param logTrust whether it counts toward quorums
+/// @param disk whether its disk accepts writes
+/// @param role its role in `term`
+/// @param leader the leader of `term`; null if unknown
+/// @param log the positions in its log
+/// @param effective the membership in effect: the latest in its log, committed or not. A change can
+///   be made conditional on its entry
+/// @param committed the latest committed membership
+/// @param followers on a leader, the status of each follower; empty on other members
+/// @param leaderContactAgeNanos the time in nanoseconds since it last heard from a leader or, as
+///   leader, from a quorum; [Long#MAX_VALUE] for never
+public record RaftState(
+        MemberId member,
+        MembershipStatus membershipStatus,
+        LogTrust logTrust,
+        DiskState disk,
+        Role role,
+        long term,
+        @Nullable MemberId leader,
+        LogState log,
+        MembershipEntry effective,
+        MembershipEntry committed,
+        SortedMap<MemberId, FollowerStatus> followers,
+        long leaderContactAgeNanos) {
+
+    public RaftState {
+        followers = unmodifiableSortedMap(followers);
+    }
+
+    /// The membership in effect: the latest in its log.
+    public Membership membership() {
+        return effective.membership();
+    }
+
+    /// The last entry of its log.
+    public EntryId lastEntry() {
+        return log.last();
+    }
+
+    /// The commit index, capped at the end of its log.
+    public long commitIndex() {
+        return log.commitIndex();
+    }
+
+    /// The last entry that its state machine has applied.
+    public long appliedIndex() {
+        return log.appliedIndex();
+    }
+
+    /// Whether all voters count toward quorums; false on a member that is not the leader. Until
+    /// they do, a new group needs all of its voters (docs/internals/divergence.md).
+    public boolean allVotersProven() {
+        return role instanceof Role.Leader
+                && commitIndex() >= effective.id().index()
+                && membership().voters().stream().allMatch(this::countsOn);
+    }
+
+    private boolean countsOn(MemberId voter) {
+        var follower = followers.get(voter);
+        return voter.equals(member) || (follower != null && follower.progress().counts());
+    }
+
+    /// Returns a copy with an updated applied index and leader contact age.
+    public RaftState at(long appliedIndex, long leaderContactAgeNanos) {
+        return new RaftState(
+                member,
+                membershipStatus,
+                logTrust,
+                disk,
+                role,
+                term,
+                leader,
+                log.withAppliedIndex(appliedIndex),
+                effective,
+                committed,
+                followers,
+                leaderContactAgeNanos);
+    }
+
+    /// Whether it equals `other`, ignoring the leader contact age.
+    public boolean equalsIgnoringTime(RaftState other) {
+        return equals(other.at(appliedIndex(), leaderContactAgeNanos))
+                && appliedIndex() == other.appliedIndex();
+    }
+
+    /// The positions in a member's log: `purged <= snapshot <= applied <= committed <= last`.
+    ///
+    /// @param purged the last entry that was purged; [EntryId#NONE] if the log is complete
+    /// @param snapshot the last entry in the latest snapshot on disk; [EntryId#NONE] if there is
+    ///   none
+    /// @param appliedIndex the last entry that was applied
+    /// @param commitIndex the last entry in the log that is known to be committed; may not be on
+    ///   this disk yet
+    /// @param durableIndex the last entry on this member's disk; may be less than `commitIndex`
+    /// @param last the last entry
+    public record LogState(
+            EntryId purged,
+            EntryId snapshot,
+            long appliedIndex,
+            long commitIndex,
+            long durableIndex,
+            EntryId last) {
+
+        /// The apply lane may learn of a commit before it is published.
+        LogState withAppliedIndex(long index) {
+            return index == appliedIndex
+                    ? this
+                    : new LogState(
+                            purged,
+                            snapshot,
+                            index,
+                            Math.max(commitIndex, index),
+                            durableIndex,
+                            last);
+        }
+    }
+
+    /// What a leader knows about one follower. At most one heartbeat interval old, or a minimum
+    /// election timeout on a saturated host.
+    ///
+    /// @param progress its log, and what is in flight to it
+    /// @param contactAgeNanos the time since its last response, in nanoseconds, when this was
+    ///   recorded; [Long#MAX_VALUE] for never
+    /// @param snapshot the progress of a snapshot transfer to it; null if there is none
+    public record FollowerStatus(
+            FollowerProgress progress, long contactAgeNanos, @Nullable SnapshotTransfer snapshot) {
+        /// The highest index known to be replicated on it.
+        public long matchedIndex() {
+            return progress.matchedIndex();
+        }
+    }
+
+    /// The progress of a snapshot that is being sent to another member.
+    ///
+    /// @param fileBytes the size of the files that the snapshot refers to ([StateFiles]), with
+    ///   their manifest
+    /// @param arrivedBytes how much of [#bytes] the other member has, including files that it
+    ///   already had
+    public record SnapshotTransfer(long fileBytes, SnapshotId id, long arrivedBytes) {
+        /// The size of the snapshot and its files.
+        public long bytes() {
+            return fileBytes + id.bytes();
+        }
+    }
+}

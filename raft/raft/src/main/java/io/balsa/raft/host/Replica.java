@@ -1,0 +1,347 @@
+package io.balsa.raft.host;
+
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.raft.GroupId;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipStatus;
+import io.balsa.raft.model.Role;
+import io.balsa.raft.node.Hosting;
+import io.balsa.raft.node.Node;
+import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.hosting.MemoryBudget;
+import io.balsa.raft.node.hosting.Permits;
+import io.balsa.raft.node.hosting.RateLimiter;
+import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.runtime.Lane;
+import io.balsa.raft.node.runtime.NodeRuntime;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.MDC;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/// One member on a host, from its start to its stop. It gives the member its share of the host's
+/// threads, link and budgets.
+public final class Replica<R> implements Hosting {
+    private final GroupId group;
+    private final MemberId member;
+    private final Shared shared;
+    private final Consumer<Replica<R>> onRemoved;
+    private final MemoryBudget.Account memory;
+    private final Permits.Permit electionPermit;
+    private final Permits.Permit retryPermit;
+    private final Logger logger;
+    private final GroupLink link = new GroupLink();
+    private final InitialVoters initialVoters = new InitialVoters();
+    private volatile boolean hasLoggedConflict;
+
+    private volatile @Nullable Node<R> node;
+    private volatile GroupScheduler.@Nullable GroupLane loop;
+    private volatile @Nullable RaftState state;
+    private volatile boolean isQuiescent;
+    private volatile boolean isDormant = true;
+
+    // On the event loop, and after it has stopped.
+    private boolean isLeader;
+    private boolean isRemoved;
+
+    /// When the balancer may next transfer this group's leadership. Only it uses this.
+    private long transferableAt = Long.MIN_VALUE;
+
+    /// @param onRemoved called once, on the event loop, if the member is removed from its group
+    Replica(GroupId group, MemberId member, Shared shared, Consumer<Replica<R>> onRemoved) {
+        this.group = group;
+        this.member = member;
+        this.shared = shared;
+        this.onRemoved = onRemoved;
+        memory = shared.memory().openAccount();
+        electionPermit = shared.elections().permit(this::expediteLoop);
+        retryPermit = shared.electionRetries().permit(this::expediteLoop);
+        logger = new GroupLogger(group);
+    }
+
+    RaftSetup.Environment environment(MemberStores stores, RandomGenerator random) {
+        return new RaftSetup.Environment(
+                new GroupRuntime(),
+                stores.log(),
+                stores.snapshots(),
+                new GroupTransport(),
+                random,
+                Observer.NONE,
+                this);
+    }
+
+    void start(RaftSetup<R> setup) {
+        node = Node.start(setup);
+        var membership = node().state().effective();
+        if (membership.index() == 1) {
+            var _ = initialVoters.accept(membership.membership().voters());
+        }
+    }
+
+    InitialVoters initialVoters() {
+        return initialVoters;
+    }
+
+    /// Returns what the member held. Call it after the member has stopped.
+    void onStopped() {
+        memory.close();
+        setLeader(false);
+    }
+
+    GroupId group() {
+        return group;
+    }
+
+    MemberId member() {
+        return member;
+    }
+
+    public Node<R> node() {
+        return requireNonNull(node, "only a replica that has started is visible");
+    }
+
+    /// Its state after the latest iteration. Cheaper than [Node#state].
+    RaftState state() {
+        var latest = state;
+        return latest == null ? node().state() : latest;
+    }
+
+    boolean isQuiescent() {
+        return isQuiescent;
+    }
+
+    void wakeLoop() {
+        var lane = loop;
+        if (lane != null) {
+            lane.wake();
+        }
+    }
+
+    private void expediteLoop() {
+        var lane = loop;
+        if (lane != null) {
+            lane.expedite();
+        }
+    }
+
+    /// Returns false if this was already attempted within the last `intervalNanos`.
+    boolean beginTransfer(long now, long intervalNanos) {
+        if (now < transferableAt) {
+            return false;
+        }
+        transferableAt = now + intervalNanos;
+        return true;
+    }
+
+    // ---- From the link ----
+
+    void receive(PeerMessage.Routed routed) {
+        var receiver = link.receiver;
+        if (hasOtherInitialVoters(routed)) {
+            logConflict(routed.from());
+        } else if (receiver != null) {
+            receiver.onMessage(routed.from(), routed.message());
+            if (isDormant && routed.message() instanceof PeerMessage.Protocol) {
+                expediteLoop(); // Another host is waiting for the response.
+            }
+        }
+    }
+
+    /// A member with a longer log rejects such a candidate itself.
+    private boolean hasOtherInitialVoters(PeerMessage.Routed routed) {
+        return routed.initialVoters() != PeerMessage.Routed.NO_DIGEST
+                && state().lastEntry().index() <= 1
+                && !initialVoters.accept(routed.initialVoters());
+    }
+
+    private void logConflict(MemberId candidate) {
+        if (!hasLoggedConflict) {
+            hasLoggedConflict = true;
+            logger.error(
+                    "member {} does not vote for member {}, which was created with other hosts."
+                            + " Delete the group, and create one with a new id",
+                    member,
+                    candidate);
+        }
+    }
+
+    /// A quiescent member has nothing in flight that could have been lost.
+    void onUnreachable(MemberId host) {
+        var receiver = link.receiver;
+        if (receiver != null && !isQuiescent) {
+            for (var peer : link.peers) {
+                if (ReplicaIds.hostOf(peer).equals(host)) {
+                    receiver.onUnreachable(peer);
+                }
+            }
+        }
+    }
+
+    // ---- For the member ----
+
+    @Override
+    public Liveness liveness() {
+        return shared.peers().liveness();
+    }
+
+    @Override
+    public Permits.Permit electionPermit() {
+        return electionPermit;
+    }
+
+    @Override
+    public Permits.Permit retryPermit() {
+        return retryPermit;
+    }
+
+    @Override
+    public Permits transfers() {
+        return shared.transfers();
+    }
+
+    @Override
+    public RateLimiter transferRate() {
+        return shared.transferRate();
+    }
+
+    @Override
+    public MemoryBudget.Account memory() {
+        return memory;
+    }
+
+    @Override
+    public long lingerNanos() {
+        return shared.scheduler().lingerNanos();
+    }
+
+    @Override
+    public Logger logger() {
+        return logger;
+    }
+
+    @Override
+    public void onIteration(RaftState state, boolean isQuiescent) {
+        this.state = state;
+        this.isQuiescent = isQuiescent;
+        isDormant =
+                isQuiescent || (state.leader() == null && state.role() instanceof Role.Follower);
+        setLeader(state.role() instanceof Role.Leader);
+        if (!isRemoved && !isLeader && state.membershipStatus() == MembershipStatus.REMOVED) {
+            isRemoved = true;
+            onRemoved.accept(this);
+        }
+    }
+
+    private void setLeader(boolean isLeader) {
+        if (isLeader != this.isLeader) {
+            this.isLeader = isLeader;
+            shared.leaders().addAndGet(isLeader ? 1 : -1);
+        }
+    }
+
+    private final class GroupRuntime implements NodeRuntime {
+        @Override
+        public long now() {
+            return shared.runtime().now();
+        }
+
+        /// The disk lane only queues writes for the shared log. Log events on the other lanes,
+        /// including the state machine's, have the group in their [MDC].
+        @Override
+        public Lane lane(String name, Runnable task) {
+            return name.equals("disk")
+                    ? shared.scheduler().lane(task, () -> false)
+                    : shared.runtime().lane(name, () -> runForGroup(task));
+        }
+
+        private void runForGroup(Runnable task) {
+            try (var _ = MDC.putCloseable("group", Long.toString(group.value()))) {
+                task.run();
+            }
+        }
+
+        /// A member's only such lane is its event loop.
+        @Override
+        public Lane nonBlockingLane(String name, Runnable task) {
+            var lane = shared.scheduler().lane(task, () -> isDormant);
+            loop = lane;
+            return lane;
+        }
+
+        @Override
+        public void callBack(Runnable completion) {
+            shared.runtime().callBack(completion);
+        }
+    }
+
+    private final class GroupTransport implements PeerTransport {
+        @Override
+        public Link join(GroupId joining, Receiver receiver) {
+            link.receiver = receiver;
+            return link;
+        }
+
+        @Override
+        public void close() {
+            link.close();
+        }
+    }
+
+    private final class GroupLink implements PeerTransport.Link {
+        private volatile PeerTransport.@Nullable Receiver receiver;
+        private volatile List<MemberId> peers = List.of();
+
+        @Override
+        public void members(SortedMap<MemberId, String> addresses) {
+            peers = List.copyOf(addresses.keySet());
+            addresses.forEach(shared.peers()::learn);
+        }
+
+        /// An earlier replica on this host no longer exists.
+        @Override
+        public void send(MemberId to, PeerMessage message) {
+            var host = ReplicaIds.hostOf(to);
+            if (receiver != null
+                    && !host.equals(ReplicaIds.hostOf(member))
+                    && !isPremature(to, message)) {
+                var voters = initialVoters.digestFor(message);
+                shared.link()
+                        .send(host, new PeerMessage.Routed(group, member, to, message, voters));
+            }
+        }
+
+        /// Whether `message` would create the replica of a learner too early. Its addition must be
+        /// committed, because nothing would delete the replica if that entry were overwritten. So
+        /// must the removal of the voter on its host, whose data the new replica replaces.
+        private boolean isPremature(MemberId to, PeerMessage message) {
+            var latest = state;
+            if (latest == null
+                    || !Replicas.createsReplica(message)
+                    || latest.membership().isEmpty()
+                    || latest.membership().isVoter(to)) {
+                return false;
+            }
+            var committed = latest.committed().membership();
+            var host = ReplicaIds.hostOf(to);
+            return !(committed.isMember(to) || committed.retired().contains(to))
+                    || committed.voters().stream()
+                            .filter(voter -> voter.compareTo(to) < 0)
+                            .anyMatch(voter -> ReplicaIds.hostOf(voter).equals(host));
+        }
+
+        @Override
+        public void close() {
+            receiver = null;
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package io.balsa.raft.host;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.balsa.raft.Consistency;
+import io.balsa.raft.RaftException;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipChange;
+import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.model.MembershipStatus;
+import io.balsa.raft.node.Node;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/// Replaces a group's voter on host `from` by one on host `to`, which is at `address`.
+///
+/// @param pause the time between attempts
+record ReplicaMove(Node<?> node, MemberId from, MemberId to, String address, Duration pause) {
+
+    private static final int ATTEMPTS_MAX = 20;
+
+    /// Tries again if the leader changes or is busy with another change.
+    CompletableFuture<Void> run() {
+        return run(ATTEMPTS_MAX);
+    }
+
+    private CompletableFuture<Void> run(int attempts) {
+        return attempt()
+                .exceptionallyCompose(failure -> {
+                    if (hasLeft()) {
+                        return completedFuture(null);
+                    }
+                    return attempts > 1 && isTransient(failure.getCause())
+                            ? afterPause().thenCompose(_ -> run(attempts - 1))
+                            : failedFuture(failure);
+                });
+    }
+
+    /// Uses the member's timer, which also ends when it stops.
+    private CompletableFuture<RaftState> afterPause() {
+        return node.await()
+                .until("the next attempt", _ -> false, pause)
+                .exceptionally(_ -> node.state());
+    }
+
+    private static boolean isTransient(@Nullable Throwable failure) {
+        if (failure instanceof RaftException.ChangeRejected rejected) {
+            return !(rejected.reason() instanceof ChangeRejection.CancelledByRemoval);
+        }
+        return failure instanceof RaftException.NoLeader
+                || failure instanceof RaftException.OutcomeUnknown;
+    }
+
+    /// A linearizable read first brings the local membership up to date. The change is conditional
+    /// on that membership, so a host gets a new id only if its earlier ones are retired.
+    private CompletableFuture<Void> attempt() {
+        return node.read(Consistency.LINEARIZABLE, () -> true)
+                .thenCompose(_ -> change(node.state().committed()));
+    }
+
+    private CompletableFuture<Void> change(MembershipEntry current) {
+        var membership = current.membership();
+        if (membership.isJoint()) {
+            return failedFuture(
+                    new RaftException.OutcomeUnknown("a membership change is in progress"));
+        }
+        var leaving = memberOn(from, membership);
+        var joining = memberOn(to, membership);
+        if (!membership.isVoter(leaving) && membership.isVoter(joining)) {
+            return completedFuture(null);
+        }
+        if (!membership.isVoter(leaving) || membership.isVoter(joining)) {
+            throw new IllegalStateException(
+                    "cannot move a voter from host %s to host %s: the voters are %s"
+                            .formatted(from, to, membership.voters()));
+        }
+        var voters = new TreeMap<>(membership.addresses());
+        voters.keySet().retainAll(membership.voters());
+        voters.remove(leaving);
+        voters.put(joining, address);
+        return node.membership()
+                .change(new MembershipChange.ReplaceVoters(voters, false), current.id())
+                .<Void>thenApply(_ -> null)
+                .exceptionallyCompose(failure -> rollBack(joining, failure));
+    }
+
+    /// Removes a learner that does not respond. The next move to its host uses a new id.
+    private CompletableFuture<Void> rollBack(MemberId learner, Throwable failure) {
+        if (!(failure.getCause() instanceof RaftException.ChangeRejected rejected
+                && rejected.reason() instanceof ChangeRejection.NotCaughtUp)) {
+            return failedFuture(failure);
+        }
+        var unresponsive =
+                new RaftException.TimedOut(
+                        "the new replica on host %s does not respond: check that host, then retry"
+                                .formatted(to));
+        return node.membership()
+                .change(new MembershipChange.RemoveLearners(new TreeSet<>(Set.of(learner))))
+                .exceptionally(_ -> node.state().committed())
+                .thenCompose(_ -> failedFuture(unresponsive));
+    }
+
+    /// The id that the host has in the group, or would get.
+    private static MemberId memberOn(MemberId host, Membership membership) {
+        return idsOn(host, membership.members())
+                .min(MemberId::compareTo)
+                .or(() ->
+                        idsOn(host, membership.retired())
+                                .map(ReplicaIds::next)
+                                .max(MemberId::compareTo))
+                .orElse(host);
+    }
+
+    private static Stream<MemberId> idsOn(MemberId host, Set<MemberId> ids) {
+        return ids.stream().filter(id -> ReplicaIds.hostOf(id).equals(host));
+    }
+
+    /// The replica that leaves may be deleted before the leader's response arrives. Another move
+    /// may have removed it too.
+    private boolean hasLeft() {
+        var state = node.state();
+        return ReplicaIds.hostOf(state.member()).equals(from)
+                && state.membershipStatus() == MembershipStatus.REMOVED
+                && state.membership().isVoter(memberOn(to, state.membership()));
+    }
+}

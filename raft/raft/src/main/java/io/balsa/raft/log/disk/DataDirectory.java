@@ -1,0 +1,489 @@
+package io.balsa.raft.log.disk;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.DSYNC;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.spi.CorruptLogException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// The data directory of one member. It is locked while open, and records its member, cluster and
+/// group. A directory that belongs to another member, has another format version, or contains files
+/// but no FORMAT file is rejected. What a new volume may contain, `lost+found` and hidden files, is
+/// ignored.
+///
+///     LOCK      locked by the process that uses the directory; contains its pid
+///     FORMAT    format version, cluster, member and group, as text
+///     …         one subdirectory for each Disk
+public final class DataDirectory implements AutoCloseable {
+    private static final String LOCK = "LOCK";
+    private static final String FORMAT = "FORMAT";
+    private static final String UNFINISHED_FORMAT = "FORMAT.new";
+    private static final String DISCARDED = "FORMAT.discarded";
+    private static final String UNFINISHED = "balsa-unfinished";
+    private static final long FIRST_GROUP = 1;
+
+    private final Path root;
+    private final FileChannel lockFile;
+
+    /// Whether this open created the FORMAT file.
+    private final boolean isNew;
+
+    private final Closeable claim = this::releaseClaim;
+
+    private final Set<String> disks = ConcurrentHashMap.newKeySet();
+
+    private DataDirectory(Path root, FileChannel lockFile, boolean isNew) {
+        this.root = root;
+        this.lockFile = lockFile;
+        this.isNew = isNew;
+    }
+
+    /// Opens the data directory of a member of group 1. Most processes have no other group.
+    ///
+    /// @see #open(Path, long, MemberId, long)
+    public static DataDirectory open(Path root, long clusterId, MemberId member)
+            throws IOException {
+        return open(root, clusterId, member, FIRST_GROUP);
+    }
+
+    /// Opens the data directory of a member. An empty or missing directory is created and
+    /// initialized.
+    ///
+    /// @param clusterId the id that all members of the cluster share
+    /// @param group the group, if several share a process
+    /// @throws IOException when it is in use or belongs to another member; the message says what
+    ///   was found, what was expected and what to do
+    public static DataDirectory open(Path root, long clusterId, MemberId member, long group)
+            throws IOException {
+        var path = root.toAbsolutePath().normalize();
+        FileDisk.createDirectory(path);
+        rejectUnknownFiles(path);
+        var lockFile = lock(path);
+        try {
+            var expected = new Identity(Identity.VERSION, clusterId, member.value(), group);
+            var isNew = !Files.exists(path.resolve(FORMAT));
+            if (isNew) {
+                rejectUnknownFiles(path);
+                write(path, expected);
+                Files.deleteIfExists(path.resolve(DISCARDED));
+            } else {
+                checkIdentity(path, expected);
+                FileDisk.syncWithParent(path);
+            }
+            return new DataDirectory(path, lockFile, isNew);
+        } catch (IOException | RuntimeException failure) {
+            lockFile.close();
+            throw failure;
+        }
+    }
+
+    /// Opens the data directory of any member.
+    ///
+    /// @throws IOException when it is in use, or is not a data directory that this version can read
+    public static DataDirectory openExisting(Path root) throws IOException {
+        var path = root.toAbsolutePath().normalize();
+        if (!Files.isDirectory(path)) {
+            throw new IOException(
+                    Files.exists(path)
+                            ? "it is a file: specify a member's data directory"
+                            : "no such directory");
+        }
+        var file = path.resolve(FORMAT);
+        if (!Files.exists(file)) {
+            throw new IOException("it has no file " + FORMAT + ", so it is not a data directory");
+        }
+        checkVersion(path, Identity.parse(file, Files.readAllBytes(file)));
+        return openUnchecked(path);
+    }
+
+    /// Opens an existing directory without reading its FORMAT file, which may be missing.
+    ///
+    /// @throws IOException when it is in use
+    public static DataDirectory openUnchecked(Path root) throws IOException {
+        return new DataDirectory(root.toAbsolutePath().normalize(), lock(root), false);
+    }
+
+    /// Whether a member has ever used `root` as its data directory.
+    public static boolean exists(Path root) {
+        return Files.exists(root.resolve(FORMAT));
+    }
+
+    /// The member to which a directory belongs.
+    public record Owner(long cluster, MemberId member) {}
+
+    /// The owner of a directory; empty if it has none yet. Takes no lock and changes nothing.
+    ///
+    /// @throws IOException when its FORMAT file cannot be read, or has another version
+    public static Optional<Owner> ownerOf(Path root) throws IOException {
+        var file = root.resolve(FORMAT);
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        var found = Identity.parse(file, Files.readAllBytes(file));
+        checkVersion(root, found);
+        return Optional.of(new Owner(found.clusterId, MemberId.of(found.member)));
+    }
+
+    /// Checks that [#open] would not reject a directory for its content. Changes nothing.
+    ///
+    /// @throws IOException when it has files, but no owner
+    public static void rejectUnknownFiles(Path path) throws IOException {
+        if (!Files.exists(path) || Files.exists(path.resolve(FORMAT)) || isDiscarded(path)) {
+            return;
+        }
+        var unknown = content(path);
+        if (!unknown.isEmpty()) {
+            throw new IOException(
+                    ("%s contains files (such as %s) but no %s file: use an empty"
+                                    + " directory, or restore the right one")
+                            .formatted(path, unknown.getFirst().getFileName(), FORMAT));
+        }
+    }
+
+    /// Takes a directory from its owner, and deletes the files and subdirectories `names`. Others
+    /// stay, and do not keep the next owner from opening it.
+    ///
+    /// If [#isDiscarded], this must be repeated before [#open]: a crash may have interrupted it.
+    ///
+    /// @throws IOException when it is in use
+    public static void discard(Path root, List<String> names) throws IOException {
+        try (var _ = lock(root)) {
+            if (exists(root)) {
+                FileDisk.rename(root.resolve(FORMAT), root.resolve(DISCARDED));
+            }
+            for (var name : names) {
+                FileDisk.deleteDirectory(root.resolve(name));
+            }
+            FileDisk.sync(root);
+        }
+    }
+
+    /// Whether a directory has had no owner since [#discard] began.
+    public static boolean isDiscarded(Path root) {
+        return !exists(root) && Files.exists(root.resolve(DISCARDED));
+    }
+
+    /// The files in a directory that keep it from counting as empty, sorted by name.
+    public static List<Path> content(Path root) throws IOException {
+        try (var files = Files.list(root)) {
+            return files.filter(file -> !isIgnored(file.getFileName().toString()))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private static boolean isIgnored(String name) {
+        return name.startsWith(".")
+                || List.of(LOCK, UNFINISHED_FORMAT, "lost+found").contains(name);
+    }
+
+    /// Creates the content of a data directory.
+    public interface Content {
+        void writeTo(DataDirectory directory) throws IOException;
+    }
+
+    /// Creates the data directory of a member of group 1 with initial content.
+    ///
+    /// The directory itself is not renamed, because it may be a mount point. After a crash it is
+    /// either complete, or [#open] rejects it and this method can be repeated. If `content` fails,
+    /// a directory that did not exist before is removed.
+    ///
+    /// @throws IOException when it is not empty, or is in use
+    public static void create(Path root, long clusterId, MemberId member, Content content)
+            throws IOException {
+        var path = root.toAbsolutePath().normalize();
+        var unfinished = path.resolve(UNFINISHED);
+        var isNew = !Files.exists(path);
+        FileDisk.createDirectory(path);
+        checkCanCreate(path);
+        var lock = lock(path);
+        try {
+            checkCanCreate(path);
+            FileDisk.deleteDirectory(unfinished);
+            try (var directory = open(unfinished, clusterId, member)) {
+                content.writeTo(directory);
+            } catch (IOException | RuntimeException failure) {
+                FileDisk.deleteDirectory(unfinished);
+                if (isNew) {
+                    lock.close();
+                    FileDisk.deleteDirectory(path);
+                }
+                throw failure;
+            }
+            publish(unfinished, path);
+        } finally {
+            lock.close();
+        }
+    }
+
+    /// Deletes what an interrupted [#create] has left, if anything.
+    ///
+    /// @throws IOException when it is in use
+    public static void deleteUnfinished(Path root) throws IOException {
+        if (!isUnfinished(root)) {
+            return;
+        }
+        try (var _ = lock(root)) {
+            if (isUnfinished(root)) {
+                for (var file : content(root)) {
+                    if (!file.endsWith(UNFINISHED)) {
+                        FileDisk.deleteDirectory(file);
+                    }
+                }
+                FileDisk.sync(root);
+                FileDisk.deleteDirectory(root.resolve(UNFINISHED));
+            }
+        }
+    }
+
+    /// Files next to an unfinished directory were moved out of it.
+    private static boolean isUnfinished(Path path) {
+        return Files.isDirectory(path.resolve(UNFINISHED)) && !Files.exists(path.resolve(FORMAT));
+    }
+
+    private static void checkCanCreate(Path path) throws IOException {
+        if (!isUnfinished(path) && !content(path).isEmpty()) {
+            throw new DirectoryNotEmptyException(path.toString());
+        }
+    }
+
+    /// The FORMAT file moves last.
+    private static void publish(Path unfinished, Path path) throws IOException {
+        for (var file : content(unfinished)) {
+            if (!file.endsWith(FORMAT)) {
+                var target = path.resolve(file.getFileName());
+                FileDisk.deleteDirectory(target); // Of an interrupted attempt.
+                FileDisk.rename(file, target);
+            }
+        }
+        FileDisk.rename(unfinished.resolve(FORMAT), path.resolve(FORMAT));
+        FileDisk.deleteDirectory(unfinished);
+    }
+
+    private static FileChannel lock(Path path) throws IOException {
+        var file = FileChannel.open(path.resolve(LOCK), CREATE, READ, WRITE);
+        try {
+            if (tryLock(file) == null) {
+                throw new IOException(
+                        "%s is in use by %s: stop it first, or use another directory"
+                                .formatted(path, holder(file)));
+            }
+            file.truncate(0);
+            file.write(UTF_8.encode(ProcessHandle.current().pid() + "\n"), 0);
+            return file;
+        } catch (IOException | RuntimeException failure) {
+            file.close();
+            throw failure;
+        }
+    }
+
+    private static @Nullable FileLock tryLock(FileChannel file) throws IOException {
+        try {
+            return file.tryLock();
+        } catch (OverlappingFileLockException _) {
+            return null; // By this process.
+        }
+    }
+
+    private static String holder(FileChannel file) throws IOException {
+        var bytes = ByteBuffer.allocate(32);
+        file.read(bytes, 0);
+        var text = UTF_8.decode(bytes.flip()).toString().strip();
+        return text.isEmpty() ? "another process" : "process " + text;
+    }
+
+    private static void checkVersion(Path path, Identity found) throws IOException {
+        if (found.version != Identity.VERSION) {
+            throw new IOException(
+                    ("%s has format version %d, but this version of Balsa reads"
+                                    + " version %d: use the version that wrote it")
+                            .formatted(path, found.version, Identity.VERSION));
+        }
+    }
+
+    private static void checkIdentity(Path path, Identity expected) throws IOException {
+        var file = path.resolve(FORMAT);
+        var found = Identity.parse(file, Files.readAllBytes(file));
+        checkVersion(path, found);
+        if (found.clusterId != expected.clusterId) {
+            throw new IOException(
+                    ("%s belongs to cluster %016x, not to %016x: the cluster name or"
+                                    + " the initial members differ from those it was created with;"
+                                    + " correct the configuration or use another directory")
+                            .formatted(path, found.clusterId, expected.clusterId));
+        }
+        if (found.member != expected.member) {
+            throw new IOException(
+                    ("%s belongs to member %d, not to member %d: correct the"
+                                    + " configuration or use another directory; two members"
+                                    + " must never share one")
+                            .formatted(path, found.member, expected.member));
+        }
+        if (found.group != expected.group) {
+            throw new IOException(
+                    ("%s belongs to group %d, not to group %d: use another directory;"
+                                    + " each group in a process needs its own")
+                            .formatted(path, found.group, expected.group));
+        }
+    }
+
+    /// Written under another name first, so after a crash the file is complete or missing.
+    private static void write(Path path, Identity identity) throws IOException {
+        var unfinished = path.resolve(UNFINISHED_FORMAT);
+        try (var file = FileChannel.open(unfinished, CREATE, TRUNCATE_EXISTING, WRITE, DSYNC)) {
+            var bytes = UTF_8.encode(identity.text());
+            while (bytes.hasRemaining()) {
+                file.write(bytes);
+            }
+            file.force(true);
+        }
+        Files.move(unfinished, path.resolve(FORMAT), ATOMIC_MOVE);
+        FileDisk.sync(path);
+    }
+
+    /// A disk on a subdirectory, which is created if necessary. Each may be opened once: a second
+    /// one would delete the unfinished files of the first.
+    ///
+    /// @throws IllegalStateException when it was already opened
+    public FileDisk disk(String name) throws IOException {
+        if (!disks.add(name)) {
+            throw new IllegalStateException(
+                    ("the disk \"%s\" in %s is already open: close the data directory"
+                                    + " and reopen it")
+                            .formatted(name, root));
+        }
+        return FileDisk.open(root.resolve(name));
+    }
+
+    /// A disk on a subdirectory that is created with its first file, for the snapshots of one of
+    /// many groups. Use only one at a time for each name.
+    ///
+    /// @param name may have a parent, such as `snapshots/17`
+    public synchronized Disk lazyDisk(String name) throws IOException {
+        var directory = root.resolve(name);
+        FileDisk.createDirectory(parentOf(directory));
+        return new LazyDisk(directory);
+    }
+
+    /// Deletes the subdirectory of a [#lazyDisk] that is no longer used, if it exists. Durable when
+    /// this returns. After a crash before that, some of its files may remain.
+    public void deleteDisk(String name) throws IOException {
+        var directory = root.resolve(name);
+        if (Files.exists(directory)) {
+            FileDisk.deleteDirectory(directory);
+            FileDisk.sync(parentOf(directory));
+        }
+    }
+
+    private static Path parentOf(Path subdirectory) {
+        return requireNonNull(subdirectory.getParent(), "a subdirectory has a parent");
+    }
+
+    /// The path of a subdirectory that the caller creates and manages.
+    public Path subdirectory(String name) {
+        disks.add(name);
+        return root.resolve(name);
+    }
+
+    /// When closed, removes the FORMAT file that this open created, and deletes all disks that were
+    /// opened. Use it when a start fails before the member has sent any message; another member may
+    /// then use the directory. A directory that was already initialized is left as it is.
+    public Closeable claim() {
+        return claim;
+    }
+
+    private void releaseClaim() throws IOException {
+        if (isNew) {
+            for (var disk : disks) {
+                FileDisk.deleteDirectory(root.resolve(disk));
+            }
+            Files.deleteIfExists(root.resolve(FORMAT));
+            FileDisk.sync(root);
+        }
+    }
+
+    /// Durably assigns the directory to another cluster.
+    public void moveToCluster(long clusterId) throws IOException {
+        var file = root.resolve(FORMAT);
+        var old = Identity.parse(file, Files.readAllBytes(file));
+        write(root, new Identity(old.version, clusterId, old.member, old.group));
+    }
+
+    /// The absolute path.
+    public Path path() {
+        return root;
+    }
+
+    /// Releases the lock. The lock file stays, because another process may be waiting for it.
+    @Override
+    public void close() throws IOException {
+        lockFile.close();
+    }
+
+    /// The content of the file FORMAT.
+    private record Identity(int version, long clusterId, long member, long group) {
+        private static final int VERSION = 1;
+        private static final String TITLE = "Balsa data directory. Do not edit.";
+
+        String text() {
+            return "%s%nversion = %d%ncluster = %016x%nmember = %d%ngroup = %d%n"
+                    .formatted(TITLE, version, clusterId, member, group);
+        }
+
+        /// @throws CorruptLogException when the file is corrupt
+        static Identity parse(Path file, byte[] bytes) throws IOException {
+            var lines = new String(bytes, UTF_8).lines().toList();
+            try {
+                var version = Integer.parseInt(value(lines, 1, "version"));
+                if (version != VERSION) {
+                    return new Identity(version, 0, 0, 0);
+                }
+                var cluster = Long.parseUnsignedLong(value(lines, 2, "cluster"), 16);
+                var member = Long.parseLong(value(lines, 3, "member"));
+                if (lines.size() == 5) {
+                    var group = Long.parseLong(value(lines, 4, "group"));
+                    return new Identity(version, cluster, member, group);
+                }
+            } catch (IllegalArgumentException _) {
+                // As below.
+            }
+            throw new CorruptLogException(
+                    ("%s cannot be read. It records which cluster, member and group"
+                                    + " this directory belongs to: restore its content")
+                            .formatted(file));
+        }
+
+        private static String value(List<String> lines, int number, String key) {
+            if (lines.size() <= number || !lines.getFirst().equals(TITLE)) {
+                throw new IllegalArgumentException();
+            }
+            var parts = lines.get(number).split(" = ", -1);
+            if (parts.length != 2 || !parts[0].equals(key)) {
+                throw new IllegalArgumentException();
+            }
+            return parts[1];
+        }
+    }
+}

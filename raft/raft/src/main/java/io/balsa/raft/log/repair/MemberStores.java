@@ -1,0 +1,232 @@
+package io.balsa.raft.log.repair;
+
+import static java.util.Comparator.comparingLong;
+
+import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.QuarantinedFiles;
+import io.balsa.raft.log.snapshot.CorruptSnapshotException;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.spi.CorruptLogException;
+import io.balsa.raft.spi.LogStore;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// A member's log and snapshots, opened together.
+///
+/// @param repairs what was repaired, one sentence each. Usually empty
+public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> repairs)
+        implements AutoCloseable {
+    /// A corrupt snapshot, and then a log that depends on it.
+    private static final int REPAIRS_MAX = 2;
+
+    private static final String QUARANTINED =
+            " Quarantined as .damaged; the other members will resend the data.";
+
+    /// Tells an operator why there is no leader although all members are running.
+    private static final String NO_VOTES =
+            " The end of the log is also lost, so this member grants no votes"
+                    + " until then: a majority must be running without it.";
+
+    /// Opens both. If `isRepairing`, corrupt files are quarantined. The member then records that it
+    /// has lost data ([io.balsa.raft.model.Ballot]): until a leader has sent it everything that is
+    /// committed, it does not lead, and votes for no candidate that lacks what it had. So use this
+    /// only if the group has other members.
+    ///
+    /// @throws CorruptLogException when the log is corrupt or marked unusable; nothing is changed
+    ///   then
+    /// @throws CorruptSnapshotException when the latest snapshot is corrupt; nothing is changed
+    ///   then
+    public static MemberStores open(LogFiles log, Disk snapshots, boolean isRepairing)
+            throws IOException {
+        return isRepairing ? openAndRepair(log, snapshots) : openUnchanged(log, snapshots);
+    }
+
+    /// Opens and [verifies][#verify] both, and repairs them if the stored membership has another
+    /// voter, which can send the data again.
+    ///
+    /// @throws CorruptLogException if it has none, or the corruption hides it; nothing is changed
+    /// @throws CorruptSnapshotException likewise
+    public static MemberStores openOrRepair(LogFiles log, Disk snapshots, MemberId self)
+            throws IOException {
+        try {
+            return openIntact(log, snapshots);
+        } catch (CorruptLogException | CorruptSnapshotException corruption) {
+            if (Set.of(self).containsAll(remains(log, snapshots).membership.voters())) {
+                throw corruption;
+            }
+            return openAndRepair(log, snapshots);
+        }
+    }
+
+    /// What can still be read of a log and snapshots, one of which is corrupt or missing.
+    ///
+    /// @param membership the latest that is intact, or [Membership#NONE]
+    /// @param last the last entry of the log, or [Ballot#UNKNOWN]
+    /// @param hasAllEntries whether the log is intact and was never purged, so that it needs no
+    ///   snapshot
+    public record Remains(Membership membership, EntryId last, boolean hasAllEntries) {}
+
+    /// Reads what is left. Quarantines nothing.
+    public static Remains remains(LogFiles log, Disk snapshots) throws IOException {
+        SnapshotMetadata snapshot;
+        try (var opened = DiskSnapshots.open(snapshots)) {
+            snapshot = opened.latest();
+        } catch (CorruptSnapshotException _) {
+            snapshot = null;
+        }
+        if (!log.exists()) {
+            return new Remains(membership(List.of(), snapshot), Ballot.UNKNOWN, false);
+        }
+        try (var opened = log.open()) {
+            var entries = opened.recovery().log();
+            return new Remains(
+                    membership(entries.memberships(), snapshot),
+                    entries.lastEntry(),
+                    entries.previous().index() == 0 && entries.lastIndex() > 0);
+        } catch (CorruptLogException _) {
+            var intact = log.intactMemberships();
+            return new Remains(
+                    intact == null ? Membership.NONE : membership(intact, snapshot),
+                    log.lastEntry(),
+                    false);
+        }
+    }
+
+    /// Reads the whole latest snapshot of a member that is not running.
+    public static boolean hasIntactSnapshot(Disk snapshots) throws IOException {
+        try (var store = DiskSnapshots.open(snapshots);
+                var latest = store.open()) {
+            return latest != null
+                    && latest.stream().transferTo(OutputStream.nullOutputStream()) >= 0;
+        } catch (CorruptSnapshotException _) {
+            return false;
+        }
+    }
+
+    /// The membership that the member starts with; [Membership#NONE] if it has none yet.
+    public Membership membership() {
+        return membership(log.recovery().log().memberships(), snapshots.latest());
+    }
+
+    private static Membership membership(
+            List<MembershipEntry> ofLog, @Nullable SnapshotMetadata snapshot) {
+        var ofSnapshot = Optional.ofNullable(snapshot).map(SnapshotMetadata::membership).stream();
+        return Stream.concat(ofSnapshot, ofLog.stream())
+                .max(comparingLong(MembershipEntry::index))
+                .map(MembershipEntry::membership)
+                .orElse(Membership.NONE);
+    }
+
+    /// The last entry of the log or, if that is later, of the snapshot.
+    public EntryId lastEntry() {
+        var ofLog = log.recovery().log().lastEntry();
+        var snapshot = snapshots.latest();
+        return snapshot != null && snapshot.last().index() > ofLog.index()
+                ? snapshot.last()
+                : ofLog;
+    }
+
+    /// Opens and [verifies][#verify] both, and repairs nothing. Deletes what an earlier repair has
+    /// quarantined, once the member has recovered.
+    public static MemberStores openIntact(LogFiles log, Disk snapshots) throws IOException {
+        var stores = openUnchanged(log, snapshots);
+        try {
+            stores.verify();
+            if (!stores.log.recovery().ballot().unproven()) {
+                log.deleteQuarantined();
+                QuarantinedFiles.delete(snapshots);
+            }
+            return stores;
+        } catch (IOException | RuntimeException failure) {
+            stores.close();
+            throw failure;
+        }
+    }
+
+    private static MemberStores openUnchanged(LogFiles log, Disk snapshots) throws IOException {
+        var opened = log.open();
+        try {
+            return new MemberStores(opened, DiskSnapshots.open(snapshots), opened.repairs());
+        } catch (IOException | RuntimeException failure) {
+            opened.close();
+            throw failure;
+        }
+    }
+
+    /// A crash in between is harmless: the next call resumes.
+    private static MemberStores openAndRepair(LogFiles log, Disk snapshots) throws IOException {
+        var repairs = new ArrayList<String>();
+        while (true) {
+            try {
+                var stores = openIntact(log, snapshots);
+                if (Ballot.UNKNOWN.equals(stores.log.recovery().ballot().lost())
+                        && !repairs.isEmpty()) {
+                    repairs.set(repairs.size() - 1, repairs.getLast() + NO_VOTES);
+                }
+                repairs.addAll(stores.repairs);
+                return new MemberStores(stores.log, stores.snapshots, List.copyOf(repairs));
+            } catch (CorruptSnapshotException corruption) {
+                checkIsFirst(repairs, corruption);
+                DiskSnapshots.quarantine(snapshots);
+                repairs.add(corruption.corruption() + QUARANTINED);
+            } catch (CorruptLogException corruption) {
+                checkIsFirst(repairs, corruption);
+                log.replace();
+                repairs.add(corruption.corruption() + QUARANTINED);
+            }
+        }
+    }
+
+    private static <E extends IOException> void checkIsFirst(List<String> repairs, E corruption)
+            throws E {
+        if (repairs.size() == REPAIRS_MAX) {
+            throw corruption;
+        }
+    }
+
+    /// Reads the latest snapshot, and checks that the log does not begin after it. The log was read
+    /// when it was opened.
+    ///
+    /// @throws CorruptLogException when the log needs a snapshot that is missing
+    /// @throws CorruptSnapshotException when the snapshot is corrupt
+    public void verify() throws IOException {
+        var covered = 0L;
+        try (var latest = snapshots.open()) {
+            if (latest != null) {
+                covered = latest.metadata().last().index();
+                latest.stream().transferTo(OutputStream.nullOutputStream());
+            }
+        }
+        var ballot = log.recovery().ballot();
+        if (ballot.repairing() && ballot.term() < log.recovery().log().lastEntry().term()) {
+            throw new CorruptLogException("the ballot was lost, and the log is not replaced yet.");
+        }
+        var base = log.recovery().log().previous();
+        if (base.index() > covered) {
+            throw new CorruptLogException(
+                    ("the log begins after entry %s, but the snapshot that covers it"
+                                    + " is missing.")
+                            .formatted(base));
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        log.close();
+        snapshots.close();
+    }
+}

@@ -1,0 +1,60 @@
+package io.balsa.raft.log.repair;
+
+import io.balsa.raft.log.MembershipFormat;
+import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.QuarantinedFiles;
+import io.balsa.raft.log.segment.IntactEntries;
+import io.balsa.raft.log.segment.SegmentedLog;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogStore;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The files of a [SegmentedLog].
+///
+/// @param segmentBytes the size of new files
+public record SegmentFiles(Disk disk, int segmentBytes) implements LogFiles {
+    @Override
+    public LogStore open() throws IOException {
+        return SegmentedLog.open(disk, segmentBytes);
+    }
+
+    @Override
+    public boolean exists() throws IOException {
+        return SegmentedLog.exists(disk);
+    }
+
+    @Override
+    public EntryId lastEntry() throws IOException {
+        return SegmentedLog.lastEntryOfCorrupt(disk);
+    }
+
+    @Override
+    public List<MembershipEntry> intactMemberships() throws IOException {
+        var found = new ArrayList<MembershipEntry>();
+        IntactEntries.scan(
+                disk,
+                entry -> {
+                    if (entry.kind() == Entry.Kind.MEMBERSHIP) {
+                        found.add(
+                                new MembershipEntry(
+                                        entry.id(), MembershipFormat.decode(entry.payload())));
+                    }
+                });
+        return found;
+    }
+
+    @Override
+    public void replace() throws IOException {
+        SegmentedLog.replace(disk, segmentBytes);
+    }
+
+    @Override
+    public void deleteQuarantined() throws IOException {
+        QuarantinedFiles.delete(disk);
+    }
+}

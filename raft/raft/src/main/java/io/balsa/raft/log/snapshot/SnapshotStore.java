@@ -1,0 +1,72 @@
+package io.balsa.raft.log.snapshot;
+
+import io.balsa.raft.core.SnapshotMetadata;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+
+/// A member's snapshots: the latest complete one, and unfinished ones.
+///
+/// A snapshot consists of a base and the deltas after it, all immutable. Its content is their
+/// concatenation; a reader or sender need not know the boundaries.
+///
+/// The latest snapshot is only ever replaced by one of a later entry, or by other bytes for the
+/// same entry. The replacement is atomic and durable. One thread at a time may write a snapshot,
+/// and one may receive a snapshot. Any number of threads may read the latest one concurrently.
+///
+/// The store does not know the log. Purge or reset the log only after the snapshot that replaces
+/// the entries is finished.
+///
+/// Corrupt data is never returned. It causes a [CorruptSnapshotException] when the store is opened
+/// or the data is read. Any other [IOException] affects only the snapshot that it came from; the
+/// store is still usable.
+public interface SnapshotStore extends AutoCloseable {
+    /// The entry and membership of the latest snapshot; null if there is none.
+    @Nullable SnapshotMetadata latest();
+
+    /// What the latest snapshot consists of.
+    SnapshotChain chain();
+
+    /// Opens the latest snapshot; null if there is none.
+    ///
+    /// @throws CorruptSnapshotException when it is corrupt
+    @Nullable SnapshotFile open() throws IOException;
+
+    /// Opens the deltas needed by a member whose latest snapshot covers the entries up to `index`.
+    /// Null if they are unavailable, or not smaller than the latest snapshot.
+    ///
+    /// @throws CorruptSnapshotException when they are corrupt
+    default @Nullable SnapshotFile openAfter(long index) throws IOException {
+        return null;
+    }
+
+    /// Begins to write a snapshot. An earlier unfinished one is deleted.
+    ///
+    /// @throws io.balsa.raft.spi.DiskFullException when there is no space
+    SnapshotDraft begin(SnapshotMetadata metadata) throws IOException;
+
+    /// Begins to write a delta: what follows the content of the latest snapshot in the next one. An
+    /// earlier unfinished draft is deleted. If a later snapshot becomes the latest meanwhile, the
+    /// delta follows that, so it may repeat what is there.
+    ///
+    /// @throws IOException when there is no snapshot
+    /// @throws io.balsa.raft.spi.DiskFullException when there is no space
+    SnapshotDraft extend(SnapshotMetadata metadata) throws IOException;
+
+    /// Starts or resumes receiving the snapshot `id` from another member. It resumes where the
+    /// transfer stopped, or after a restart at the end of the durable data. Corrupt data is not
+    /// counted and must be resent. Only one transfer is in progress at a time, so the data of any
+    /// other snapshot is deleted.
+    ///
+    /// Received deltas follow the latest snapshot. [IncomingSnapshot#finish()] fails if there is a
+    /// gap between them.
+    ///
+    /// @param metadata the last entry and the membership of the snapshot; `metadata.last()` equals
+    ///   `id.last()`
+    /// @throws io.balsa.raft.spi.DiskFullException when there is no space
+    IncomingSnapshot receive(SnapshotId id, SnapshotMetadata metadata) throws IOException;
+
+    @Override
+    void close() throws IOException;
+}

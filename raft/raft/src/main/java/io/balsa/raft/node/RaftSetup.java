@@ -1,0 +1,213 @@
+package io.balsa.raft.node;
+
+import io.balsa.raft.GroupId;
+import io.balsa.raft.StateMachine;
+import io.balsa.raft.core.Limits;
+import io.balsa.raft.core.ProtocolOptions;
+import io.balsa.raft.core.Timing;
+import io.balsa.raft.log.CheckedLogStore;
+import io.balsa.raft.log.snapshot.CheckedSnapshotStore;
+import io.balsa.raft.log.snapshot.SnapshotStore;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.runtime.NodeRuntime;
+import io.balsa.raft.spi.LogStore;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+import java.util.random.RandomGenerator;
+
+/// Everything needed to start a member.
+///
+/// @param options optional protocol behaviour
+/// @param snapshots when to take snapshots, and how to send them
+/// @param bootstrap the initial membership of a new group, given to one of its members; null on the
+///   others. Ignored if the member already belongs to a group
+/// @param environment its disk, network and threads; closed with the member
+/// @param machine the state machine to replicate
+public record RaftSetup<R>(
+        MemberId member,
+        GroupId group,
+        Timing timing,
+        Limits limits,
+        NodeLimits nodeLimits,
+        ProtocolOptions options,
+        SnapshotOptions snapshots,
+        @Nullable Membership bootstrap,
+        Environment environment,
+        StateMachine<R> machine) {
+
+    /// The disk, the network and the threads of a member. The simulator replaces these.
+    ///
+    /// @param store the log; closed with the member
+    /// @param snapshots the snapshots; closed with the member. Null for a member without snapshots,
+    ///   which keeps its whole log
+    /// @param transport shared by all groups in the process
+    /// @param random for election timeouts, and for numbers that must not repeat after a restart
+    /// @param hosting null unless the member is one of many on a `RaftHost`
+    public record Environment(
+            NodeRuntime runtime,
+            LogStore store,
+            @Nullable SnapshotStore snapshots,
+            PeerTransport transport,
+            RandomGenerator random,
+            Observer observer,
+            @Nullable Hosting hosting) {
+        /// An environment without a host.
+        public Environment(
+                NodeRuntime runtime,
+                LogStore store,
+                @Nullable SnapshotStore snapshots,
+                PeerTransport transport,
+                RandomGenerator random,
+                Observer observer) {
+            this(runtime, store, snapshots, transport, random, observer, null);
+        }
+
+        /// An environment without snapshots.
+        public Environment(
+                NodeRuntime runtime,
+                LogStore store,
+                PeerTransport transport,
+                RandomGenerator random,
+                Observer observer) {
+            this(runtime, store, null, transport, random, observer);
+        }
+
+        private Environment on(NodeRuntime runtime) {
+            return new Environment(runtime, store, snapshots, transport, random, observer, hosting);
+        }
+
+        private Environment checked() {
+            return new Environment(
+                    runtime,
+                    new CheckedLogStore(store),
+                    snapshots == null ? null : new CheckedSnapshotStore(snapshots),
+                    transport,
+                    random,
+                    observer,
+                    hosting);
+        }
+
+        /// The logger for events that an operator should see. On a host, it names the group.
+        public Logger logger(Logger standalone) {
+            return hosting == null ? standalone : hosting.logger();
+        }
+    }
+
+    /// A setup with the default limits.
+    public static <R> RaftSetup<R> of(
+            MemberId member,
+            Timing timing,
+            @Nullable Membership bootstrap,
+            Environment environment,
+            StateMachine<R> machine) {
+        return new RaftSetup<>(
+                member,
+                GroupId.FIRST,
+                timing,
+                Limits.DEFAULT,
+                NodeLimits.DEFAULT,
+                bootstrap,
+                environment,
+                machine);
+    }
+
+    /// A setup with default options.
+    public RaftSetup(
+            MemberId member,
+            GroupId group,
+            Timing timing,
+            Limits limits,
+            NodeLimits nodeLimits,
+            @Nullable Membership bootstrap,
+            Environment environment,
+            StateMachine<R> machine) {
+        this(
+                member,
+                group,
+                timing,
+                limits,
+                nodeLimits,
+                ProtocolOptions.DEFAULT,
+                SnapshotOptions.DEFAULT,
+                bootstrap,
+                environment,
+                machine);
+    }
+
+    /// Returns a copy with different options.
+    public RaftSetup<R> withOptions(ProtocolOptions options) {
+        return with(nodeLimits, options, snapshots, environment, machine);
+    }
+
+    /// Returns a copy with different limits.
+    public RaftSetup<R> withNodeLimits(NodeLimits limits) {
+        return with(limits, options, snapshots, environment, machine);
+    }
+
+    /// Returns a copy with different snapshot options.
+    public RaftSetup<R> withSnapshots(SnapshotOptions snapshots) {
+        return with(nodeLimits, options, snapshots, environment, machine);
+    }
+
+    /// Returns a copy with a different transport.
+    public RaftSetup<R> withTransport(PeerTransport transport) {
+        var changed =
+                new Environment(
+                        environment.runtime,
+                        environment.store,
+                        environment.snapshots,
+                        transport,
+                        environment.random,
+                        environment.observer,
+                        environment.hosting);
+        return with(nodeLimits, options, snapshots, changed, machine);
+    }
+
+    /// Returns a copy that checks the contracts of the log, the snapshot store and the state
+    /// machine at run time, for both caller and implementation. A violation stops the member with a
+    /// [io.balsa.raft.log.ContractViolation] that names the rule. Use this for your own
+    /// implementations, in tests and in production; docs/internals/performance.md has the cost.
+    ///
+    /// The stores must be freshly opened and used by nothing else.
+    public RaftSetup<R> checked() {
+        return with(
+                nodeLimits,
+                options,
+                snapshots,
+                environment.checked(),
+                new CheckedStateMachine<>(machine));
+    }
+
+    /// Returns a copy with a different environment.
+    public RaftSetup<R> withEnvironment(Environment environment) {
+        return with(nodeLimits, options, snapshots, environment, machine);
+    }
+
+    /// Returns a copy with a different runtime.
+    public RaftSetup<R> on(NodeRuntime runtime) {
+        return with(nodeLimits, options, snapshots, environment.on(runtime), machine);
+    }
+
+    private RaftSetup<R> with(
+            NodeLimits nodeLimits,
+            ProtocolOptions options,
+            SnapshotOptions snapshots,
+            Environment environment,
+            StateMachine<R> machine) {
+        return new RaftSetup<>(
+                member,
+                group,
+                timing,
+                limits,
+                nodeLimits,
+                options,
+                snapshots,
+                bootstrap,
+                environment,
+                machine);
+    }
+}

@@ -1,0 +1,119 @@
+package io.balsa.raft.node;
+
+import io.balsa.raft.core.Event;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.loop.OperatorRequest;
+import io.balsa.raft.node.loop.RunningMember;
+import io.balsa.raft.spi.StateFiles;
+
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Manually triggers what a member would otherwise do automatically later, or never. For operators
+/// and tests.
+///
+/// Every call returns immediately. Its effect shows in [Node#state], and [Node#await] can wait for
+/// it. A call that is currently impossible has no effect. No call is lost, but calls made before
+/// the previous one was processed are coalesced.
+public final class Trigger {
+    private final RunningMember<?> runningMember;
+    private final OperatorRequest election;
+    private final OperatorRequest electionWithPreVote;
+    private final OperatorRequest heartbeat;
+    private final OperatorRequest purge;
+    private final OperatorRequest requirement;
+    private volatile EntryId required = EntryId.NONE;
+    private final AtomicLong purgeThrough = new AtomicLong();
+
+    Trigger(RunningMember<?> runningMember) {
+        this.runningMember = runningMember;
+        election =
+                new OperatorRequest(
+                        runningMember.inbox(), () -> new Event.ElectionRequested(false));
+        electionWithPreVote =
+                new OperatorRequest(runningMember.inbox(), () -> new Event.ElectionRequested(true));
+        heartbeat = new OperatorRequest(runningMember.inbox(), Event.HeartbeatRequested::new);
+        requirement =
+                new OperatorRequest(runningMember.inbox(), () -> new Event.EntryRequired(required));
+        purge =
+                new OperatorRequest(
+                        runningMember.inbox(),
+                        () -> new Event.PurgeRequested(purgeThrough.getAndSet(0)));
+    }
+
+    /// Campaigns now. Has no effect on a leader or on a member that is not eligible.
+    ///
+    /// Members that have a live leader do not vote for another (leader stickiness), so this does
+    /// not depose a leader. To change the leader, use [GroupMembership#transferLeadership].
+    ///
+    /// @param preVote whether to run a pre-vote first, which avoids disruption if the member cannot
+    ///   win (Raft thesis §9.6); without it, the member enters a new term, and a leader has to
+    ///   follow
+    public void elect(boolean preVote) {
+        (preVote ? electionWithPreVote : election).submit();
+    }
+
+    /// Supports no candidate whose log ends before `committed`, including this member, until the
+    /// next call. A member whose disk was rolled back cannot tell that by itself, and would help to
+    /// elect a leader that lacks committed entries.
+    ///
+    /// @param committed an entry that another member knows to be committed. While you are still
+    ///   asking, pass [io.balsa.raft.model.Ballot#UNKNOWN]: it rules out every candidate until a
+    ///   leader makes contact
+    public void requireEntry(EntryId committed) {
+        required = committed;
+        requirement.submit();
+    }
+
+    /// Tells a member that has restarted which of its entries it had known to be committed. It then
+    /// applies those before a snapshot replaces them.
+    public void recallCommit(EntryId committed) {
+        new OperatorRequest(runningMember.inbox(), () -> new Event.CommitRecalled(committed))
+                .submit();
+    }
+
+    /// Makes a leader send heartbeats now.
+    public void heartbeat() {
+        heartbeat.submit();
+    }
+
+    /// Takes a snapshot of the current state, regardless of the policy, after any snapshot in
+    /// progress. Completes with the last entry of the latest snapshot. Fails if the state machine
+    /// does not support snapshots or the disk is full.
+    public CompletableFuture<EntryId> snapshot() {
+        return runningMember.takeSnapshot();
+    }
+
+    /// Reads a part of another member's state file ([StateFiles#read]), to repair this member's.
+    /// Works between any two members, and needs no leader.
+    ///
+    /// Completes with the bytes, which are fewer at the end of the file. Fails with an
+    /// [java.io.IOException] if that member cannot read them or does not respond. Callbacks must
+    /// not block.
+    ///
+    /// @param bytes at most [StateFiles#BLOCK_BYTES_MAX]
+    public CompletableFuture<ByteBuffer> readFile(
+            MemberId from, String file, long position, int bytes) {
+        if (bytes > StateFiles.BLOCK_BYTES_MAX) {
+            throw new IllegalArgumentException(
+                    "the block is too large: %,d bytes".formatted(bytes));
+        }
+        return runningMember.readFile(
+                from, new PeerMessage.BlockRequest(file, position, bytes, false));
+    }
+
+    /// Makes a follower request its leader's latest snapshot, although it has the log. It restores
+    /// that snapshot if it is stuck at an earlier entry ([StateMachine.UnavailableException]).
+    public void fetchSnapshot() {
+        runningMember.fetchSnapshot();
+    }
+
+    /// Purges the log up to `through`, inclusive, as far as a durable snapshot covers it. Ignores
+    /// the configured log retention.
+    public void purge(long through) {
+        purgeThrough.accumulateAndGet(through, Math::max);
+        purge.submit();
+    }
+}

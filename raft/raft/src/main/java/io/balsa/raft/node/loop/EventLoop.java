@@ -1,0 +1,582 @@
+package io.balsa.raft.node.loop;
+
+import io.balsa.raft.RaftException;
+import io.balsa.raft.core.Effect;
+import io.balsa.raft.core.Effect.Send;
+import io.balsa.raft.core.Event;
+import io.balsa.raft.core.Raft;
+import io.balsa.raft.core.RaftConfig;
+import io.balsa.raft.core.Switches;
+import io.balsa.raft.log.MembershipFormat;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipStatus;
+import io.balsa.raft.model.Role;
+import io.balsa.raft.node.Hosting;
+import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.apply.Applier;
+import io.balsa.raft.node.apply.ApplyMonitor;
+import io.balsa.raft.node.apply.FutureCompleter;
+import io.balsa.raft.node.monitor.NodeMetrics;
+import io.balsa.raft.node.monitor.OperatorLog;
+import io.balsa.raft.node.monitor.StageTimer;
+import io.balsa.raft.node.read.PendingReads;
+import io.balsa.raft.node.read.StatePublisher;
+import io.balsa.raft.node.runtime.FailFastRuntime;
+import io.balsa.raft.spi.Entry;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The event loop of one member: the shell around the protocol core. Each iteration drains a
+/// bounded batch from the [Inbox], steps the core with it, and executes the resulting effects, so a
+/// whole batch costs one log write and one message per follower. The loop makes no protocol
+/// decisions.
+///
+/// **Threads.** Only this lane touches the core and the pending proposals, reads and changes, so
+/// they need no locks. It never blocks, and may share the transport's I/O thread. Disk writes go to
+/// [DiskWriter], reads of uncached entries to [LogReader], committed entries to [Applier],
+/// snapshots to their own lanes; their completions come back as inbox items. Futures are completed
+/// on other threads ([FutureCompleter]), so that no callback can stall the loop.
+///
+/// **Invariants.** The order within an iteration matters:
+///
+/// - The clock is read once, after the inbox is drained, so no message is stamped earlier than it
+///   arrived. Leader leases depend on this (docs/internals/lease-reads.md).
+/// - Peer messages are processed before timers, so a queued heartbeat prevents an election; and
+///   timers before batched proposals and reads, so a leader that steps down does not accept them.
+/// - The core never sees payloads. They are staged in [EntryPayloads] until the same iteration's
+///   effects say which of them to append.
+/// - A message that depends on a write, such as a vote or an acknowledgement, is part of the
+///   `Persist` effect, and the disk lane sends it only once the write is durable. A leader's
+///   `AppendEntries` are sent in parallel with its own write (Raft thesis §10.2.1).
+/// - The new state is published before the futures of membership changes complete.
+///
+/// **Failures and crashes.** The loop holds no durable state. A crash loses queued requests and
+/// unfinished writes, which this member has not acknowledged; [RestoredState] rebuilds the core's
+/// state from the log and the latest snapshot. An exception in an iteration stops the member
+/// ([FailFastRuntime]), and [#failAll] then fails pending requests with an error that says whether
+/// they may have been applied.
+final class EventLoop<R> {
+    private static final Logger LOG = LoggerFactory.getLogger(EventLoop.class);
+
+    private static final Logger OPERATOR_LOG = LoggerFactory.getLogger("io.balsa.raft");
+
+    /// The maximum number of items per iteration, which bounds the latency of the first effects.
+    /// Followers' responses also wait for whole iterations: if those were long, a busy leader would
+    /// see them too late and step down.
+    private static final int ITERATION_ITEMS_MAX = 1_024;
+
+    /// How long to wait for the leader's response, in maximum election timeouts.
+    private static final int RESPONSE_TIMEOUT_ELECTIONS = 10;
+
+    private final RaftSetup<R> setup;
+    private final Lanes<R> lanes;
+    private final NodeMetrics metrics;
+    private final Inbox<R> inbox;
+    private final Raft raft;
+    private final CommitNotices link;
+    private final EntryPayloads log;
+    private final PendingProposals<R> proposals;
+    private final PendingReads reads;
+    private final LeaderWait<R> leaderWait;
+    private final PendingChanges changes;
+    private final ForwardedChanges forwardedChanges;
+    private final RequestTimeouts timeouts;
+    private final StatePublisher statePublisher;
+    private final CoreTimer timer;
+    private final Linger linger;
+    private final DiskMonitor diskMonitor;
+    private final ApplyMonitor applyMonitor;
+    private final List<Inbox.Item<R>> taken = new ArrayList<>();
+    private final OperatorLog operatorLog;
+    private EntryId addressesEntry = EntryId.NONE;
+    private boolean hasLeft;
+
+    // Both are null for a member without a host.
+    private final @Nullable Hosting host;
+    private final @Nullable Quiescence quiescence;
+
+    /// Membership changes that wait until a leader that was quiescent has heard from its followers.
+    private final List<Inbox.Item<R>> deferred = new ArrayList<>();
+
+    /// Whether the loop wakes up on its own to check the apply lane.
+    private volatile boolean monitorsApplier = true;
+
+    /// When to update the host's memory budget. Applying frees memory without waking the loop.
+    private long chargeAt = Long.MAX_VALUE;
+
+    /// The first term that this member has led since it started. A forwarded request of an earlier
+    /// term may be a second copy of one that it executed before it restarted. A rejection would
+    /// tell the sender that the request had no effect, so it gets no response.
+    private long firstLedTerm = Long.MAX_VALUE;
+
+    private long now;
+
+    EventLoop(
+            RaftSetup<R> setup,
+            RestoredState restoredState,
+            Inbox<R> inbox,
+            Lanes<R> lanes,
+            NodeMetrics metrics) {
+        this.metrics = metrics;
+        this.setup = setup;
+        this.inbox = inbox;
+        this.lanes = lanes;
+        link = new CommitNotices(lanes.link());
+        log =
+                new EntryPayloads(
+                        restoredState, lanes, link, setup.nodeLimits().entryCacheBytesMax());
+        raft =
+                new Raft(
+                        new RaftConfig(
+                                setup.member(), setup.timing(), setup.limits(), setup.options()),
+                        restoredState.state(),
+                        restoredState.sizes()::bytesAt,
+                        setup.environment().random());
+        var replies = new FutureCompleter(metrics.counterRecorder(), setup.environment().runtime());
+        leaderWait = new LeaderWait<>(setup, raft, replies);
+        proposals = new PendingProposals<>(setup, raft, lanes, link, replies, leaderWait);
+        reads = new PendingReads(lanes.applier(), replies);
+        changes = new PendingChanges(raft, replies);
+        forwardedChanges =
+                new ForwardedChanges(setup.timing(), raft, link, changes, proposals.lastNumber());
+        timeouts = new RequestTimeouts(replies);
+        statePublisher = new StatePublisher(setup, raft, lanes.applier(), lanes::transfer, replies);
+        var logger = setup.environment().logger(OPERATOR_LOG);
+        operatorLog = new OperatorLog(setup.member(), setup.timing(), logger);
+        timer = new CoreTimer(setup.timing());
+        applyMonitor = new ApplyMonitor(setup.member(), lanes.applier(), logger);
+        diskMonitor =
+                new DiskMonitor(
+                        setup.member(), lanes.writer(), setup.timing().electionMinNanos(), logger);
+        host = setup.environment().hosting();
+        linger = new Linger(host, setup.timing());
+        quiescence = host == null ? null : new Quiescence(setup, linger, raft, link, this::isIdle);
+    }
+
+    /// Whether a small batch of proposals is waiting for more; the loop then wakes up shortly on
+    /// its own. Can be called on any thread.
+    boolean isGathering() {
+        return proposals.suppressesWakeUps();
+    }
+
+    StatePublisher statePublisher() {
+        return statePublisher;
+    }
+
+    /// Runs one iteration. Returns the time of the next one.
+    long runIteration() {
+        linger.poll();
+        proposals.poll(linger.proposalNanos());
+        inbox.drain(ITERATION_ITEMS_MAX, taken::add);
+        now =
+                setup.environment()
+                        .runtime()
+                        .now(); // Must follow the drain: docs/internals/lease-reads.md.
+        if (quiescence != null) {
+            beginHostedIteration(quiescence);
+        }
+        taken.forEach(this::take);
+        taken.clear();
+        pollDisk();
+        pollTimer();
+        if (leaderWait.deadline(now) == now) {
+            retryRequests();
+        }
+        var gatheredAt = proposals.flush(now, this::step);
+        var offeredAt = proposals.takeOffered();
+        reads.flush(isRemoved(raft), this::step);
+        var effects = raft.effects();
+        setup.environment().observer().onEffects(effects);
+        metrics.onEffects(effects);
+        effects.forEach(this::execute);
+        log.endIteration(settledThrough());
+        expireRequests();
+        updateAddresses();
+        publish();
+        if (metrics.observesIterations()) {
+            metrics.onIteration(
+                    statePublisher.state(), new StageTimer.Batch(offeredAt, gatheredAt), now);
+        }
+        changes.completeAll();
+        link.poll(now, proposals.isGathering(), linger.commitNanos());
+        wakeApplier();
+        applyMonitor.poll(now);
+        return deadline();
+    }
+
+    private void retryRequests() {
+        var retry = leaderWait.retry(now, proposals.lastInFlight());
+        retry.proposals().forEach(commands -> proposals.retry(commands, this::step));
+        retry.reads().forEach(query -> reads.add(query, false));
+    }
+
+    /// On a busy host, the apply lane learns of a leader's callers together with their commit.
+    private void wakeApplier() {
+        var applier = lanes.applier();
+        var callersWait = linger.isOn() && isLeader();
+        if (callersWait ? applier.hasWorkBesidesCallers() : applier.hasWork()) {
+            applier.wake();
+        }
+    }
+
+    private void beginHostedIteration(Quiescence quiescence) {
+        quiescence.pollLiveness(now, this::step);
+        taken.addAll(deferred);
+        deferred.clear();
+    }
+
+    private void publish() {
+        if (host == null || quiescence == null) {
+            statePublisher.publish(now, linger.quietNanos(), operatorLog);
+            return;
+        }
+        if (quiescence.endIteration(now)) {
+            statePublisher.refreshFollowers();
+            log.shrinkCache();
+        }
+        var waitingBytes = proposals.waitingBytes();
+        log.charge(host.memory(), waitingBytes);
+        chargeAt = waitingBytes == 0 ? Long.MAX_VALUE : now + chargeIntervalNanos(host);
+        timeouts.dropCompleted();
+        statePublisher.publish(now, linger.quietNanos(), operatorLog);
+        host.onIteration(statePublisher.published(), quiescence.isQuiescent());
+        monitorsApplier = false; // Before the monitor polls, so that it misses no local read.
+        if (linger.isSaturated() && !quiescence.isQuiescent() && needsNoAcknowledgement()) {
+            inbox.deferAcknowledgementsOf(raft.commitIndex());
+        }
+    }
+
+    private long chargeIntervalNanos(Hosting host) {
+        return host.memory().isExhausted() ? setup.timing().heartbeatNanos() : linger.quietNanos();
+    }
+
+    /// Whether a quorum has the whole log, and nothing waits for the remaining followers.
+    private boolean needsNoAcknowledgement() {
+        return isLeader()
+                && raft.commitIndex() == raft.lastEntry().index()
+                && changes.isEmpty()
+                && deferred.isEmpty()
+                && reads.isEmpty()
+                && !statePublisher.isFollowed();
+    }
+
+    private boolean isIdle() {
+        return proposals.isEmpty()
+                && reads.isEmpty()
+                && leaderWait.isEmpty()
+                && changes.isEmpty()
+                && deferred.isEmpty()
+                && lanes.writer().isIdle();
+    }
+
+    /// A read has bypassed the loop, which must still enforce its timeout. Can be called on any
+    /// thread.
+    void onLocalRead() {
+        if (!monitorsApplier) {
+            inbox.wake();
+        }
+    }
+
+    private void pollDisk() {
+        var disk = diskMonitor.poll(now);
+        if (disk != raft.disk()) {
+            step(new Event.DiskChanged(disk));
+        }
+    }
+
+    /// Runs after the messages, which may show that peers are alive, and before the requests, which
+    /// a leader that steps down must not accept.
+    private void pollTimer() {
+        if (quiescence != null) {
+            quiescence.pollTimers(now, this::step);
+            return;
+        }
+        var due = timer.poll(raft.deadline(), now);
+        if (due != null) {
+            step(due);
+        }
+    }
+
+    private long deadline() {
+        var own = Math.min(statePublisher.deadline(), link.deadline());
+        var watched = Math.min(applyMonitorDeadline(), diskMonitor.deadline());
+        var others = Math.min(own, watched);
+        var responses = Math.min(timeouts.deadline(), forwardedChanges.deadline());
+        var retries = Math.min(proposals.deadline(), leaderWait.deadline(now));
+        var requests = Math.min(retries, responses);
+        var core =
+                quiescence == null ? timer.deadline(raft.deadline(), now) : quiescence.deadline();
+        return Math.min(core, Math.min(others, requests));
+    }
+
+    private long applyMonitorDeadline() {
+        if (host == null) {
+            return applyMonitor.deadline();
+        }
+        monitorsApplier = !applyMonitor.isIdle();
+        return monitorsApplier ? Math.min(chargeAt, applyMonitor.deadline()) : chargeAt;
+    }
+
+    /// Fails requests that have timed out or can no longer complete.
+    private void expireRequests() {
+        if (!hasLeft && isRemoved(raft)) {
+            hasLeft = true;
+            lanes.applier().end(raft.commitIndex());
+        }
+        proposals.expire(now);
+        forwardedChanges.poll(now);
+        timeouts.expire(now, leaderWait);
+    }
+
+    /// A removed member gets no more entries, so it cannot complete requests. A removed leader
+    /// continues until it has transferred leadership.
+    static boolean isRemoved(Raft raft) {
+        return raft.membershipStatus() == MembershipStatus.REMOVED
+                && !(raft.role() instanceof Role.Leader);
+    }
+
+    /// All members have the entries up to this index on disk, and this member has applied them.
+    private long settledThrough() {
+        var here = Math.min(raft.durableIndex(), lanes.applier().appliedIndex());
+        return Math.min(here, raft.matchedByAll());
+    }
+
+    /// Gives the transport the addresses in the log.
+    private void updateAddresses() {
+        var effective = raft.membershipEntry().id();
+        if (!effective.equals(addressesEntry)) {
+            addressesEntry = effective;
+            var addresses = raft.addresses();
+            if (!addresses.isEmpty()) {
+                link.removed(raft.membership().retired());
+                link.members(addresses);
+            }
+        }
+    }
+
+    // ---- Events for the core ----
+
+    private void step(Event offered) {
+        var event = quiescence == null ? offered : quiescence.filter(offered, now);
+        if (event == null) {
+            return;
+        }
+        raft.step(now, event);
+        metrics.onEvent(event);
+        setup.environment().observer().onEvent(event);
+    }
+
+    private void take(Inbox.Item<R> item) {
+        if (quiescence == null || !isHeldBack(item, quiescence)) {
+            dispatch(item);
+        }
+    }
+
+    /// Whether a member with a host has deferred or dropped `item`.
+    private boolean isHeldBack(Inbox.Item<R> item, Quiescence quiescence) {
+        if (item instanceof Inbox.Item.ChangeGroup
+                || item instanceof Inbox.Item.Receive<R>(_, PeerMessage.ChangeRequest _, _, _)) {
+            return quiescence.defersChange(now) && deferred.add(item);
+        }
+        // More entries would only queue for the disk. The leader resends them.
+        return item instanceof Inbox.Item.Receive<R>(_, PeerMessage.Protocol _, var bytes, _)
+                && bytes > 0
+                && host != null
+                && host.memory().isExhausted()
+                && !lanes.writer().isIdle();
+    }
+
+    private void dispatch(Inbox.Item<R> item) {
+        switch (item) {
+            case Inbox.Item.Propose<R>(var caller) -> {
+                proposals.propose(caller);
+                timeouts.add(caller);
+            }
+            case Inbox.Item.ProposeAll<R>(var callers, var bytes, var term) -> {
+                proposals.proposeTogether(
+                        new PendingProposals.Own<>(callers, bytes, term), this::step);
+                callers.forEach(timeouts::add);
+            }
+            case Inbox.Item.TimedProposal<R>(var proposal, var offeredAt) -> {
+                proposals.noteOffer(offeredAt);
+                take(proposal);
+            }
+            case Inbox.Item.Read<R>(var query, var lease) -> {
+                reads.add(query, lease);
+                timeouts.add(query);
+            }
+            case Inbox.Item.ExpireLater<R>(var request) -> timeouts.add(request);
+            case Inbox.Item.Receive<R>(var from, var message, _, _) -> receive(from, message);
+            case Inbox.Item.Unreachable<R>(var member) -> {
+                proposals.onUnreachable(member, now);
+                step(new Event.Unreachable(member));
+            }
+            case Inbox.Item.Persisted<R>(var sequence) -> step(new Event.Persisted(sequence));
+            case Inbox.Item.AwaitState<R>(var wait) -> statePublisher.add(wait);
+            case Inbox.Item.CreateGroup<R> creation -> changes.createGroup(creation, this::step);
+            case Inbox.Item.ChangeGroup<R> change -> change(change);
+            case Inbox.Item.TrustDecision<R> decision -> step(changes.decideTrust(decision));
+            case Inbox.Item.OperatorEvent<R>(var request) -> step(request.take());
+            case Inbox.Item.LaneEvent<R>(var event) -> step(event);
+            case Inbox.Item.Start<R> _ -> start();
+        }
+    }
+
+    /// The leader executes the change; other members forward it to the leader.
+    private void change(Inbox.Item.ChangeGroup<R> item) {
+        var leader = raft.leader();
+        if (item.isForwarded() && leader != null && !leader.equals(setup.member())) {
+            forwardedChanges.forward(item.what(), leader, item.future(), now);
+        } else if (item.what() instanceof PeerMessage.GroupChange.CatchUp) {
+            // The leader has changed since the request was made.
+            var lost = new PeerMessage.ChangeOutcome.Rejected(new ChangeRejection.LeadershipLost());
+            changes.reply(changes.completing(item.future(), lost));
+        } else {
+            step(changes.change(item.what(), item.future()));
+        }
+    }
+
+    private void start() {
+        raft.start(now);
+        if (quiescence != null) {
+            step(new Event.SwitchesSet(Switches.ON)); // Hands the heartbeats over to it.
+            metrics.ignoreLateHeartbeats();
+            operatorLog.ignoreRemoval();
+        }
+        if (setup.bootstrap() != null) {
+            step(new Event.Bootstrapped(setup.bootstrap()));
+        }
+    }
+
+    private void receive(MemberId from, PeerMessage message) {
+        switch (message) {
+            case PeerMessage.Protocol protocol when !protocol.hasMatchingEntries() ->
+                    LOG.warn(
+                            "dropped a message from member {} whose entries do not match its"
+                                    + " log range",
+                            from);
+            case PeerMessage.Protocol(var protocol, var entries) -> {
+                if (raft.isImplausibleTerm(protocol.term())) {
+                    operatorLog.onImplausibleTerm(from, protocol.term(), raft.term(), now);
+                }
+                step(new Event.Received(from, protocol));
+                if (raft.term() == protocol.term() && from.equals(raft.leader())) {
+                    log.stage(entries); // Only the leader's entries can be appended.
+                }
+            }
+            case PeerMessage.Proposal proposal when proposal.term() < firstLedTerm -> {}
+            case PeerMessage.ChangeRequest request
+                    when request.term() < firstLedTerm
+                            && !(request.what() instanceof PeerMessage.GroupChange.CatchUp) -> {}
+            case PeerMessage.Proposal proposal -> proposals.onForwarded(from, proposal);
+            case PeerMessage.ProposalAccepted accepted -> proposals.onAccepted(accepted);
+            case PeerMessage.ProposalRejected rejected -> proposals.onRejected(rejected);
+            case PeerMessage.ChangeRequest request ->
+                    forwardedChanges.onRequest(from, request, this::step);
+            case PeerMessage.ChangeResponse response ->
+                    forwardedChanges.onResponse(from, response, now);
+            case PeerMessage.Transfer _, PeerMessage.AppliedDigest _ -> {} // Routed to other lanes.
+            case PeerMessage.Activity activity when quiescence != null ->
+                    quiescence.receive(from, activity, now, this::step);
+            case PeerMessage.Activity _, PeerMessage.Application _, PeerMessage.Routed _ -> {}
+        }
+    }
+
+    // ---- Effects of the core ----
+
+    private void beginTerm(EntryId blank) {
+        firstLedTerm = Math.min(firstLedTerm, blank.term());
+        log.stage(Entry.blank(blank, setup.environment().random().nextLong()));
+    }
+
+    private void execute(Effect effect) {
+        switch (effect) {
+            case Effect.Accept(var proposal, var first) ->
+                    log.stage(proposals.onAccept(proposal, first));
+            case Effect.Blank(var id) -> beginTerm(id);
+            case Effect.Configure(var id, var membership) ->
+                    log.stage(
+                            new Entry(
+                                    id,
+                                    Entry.Kind.MEMBERSHIP,
+                                    MembershipFormat.encode(membership)));
+            case Effect.Reject(var proposal, var reason) -> proposals.onReject(proposal, reason);
+            case Effect.Forward(var proposal, var leader, var term) ->
+                    proposals.onForward(proposal, leader, term, now, responseDeadline());
+            case Effect.Persist persist -> persist(persist);
+            case Send send -> log.send(send);
+            case Effect.Commit(var index) -> proposals.onCommit(index, log.commit(index));
+            case Effect.ReadAt(var read, var index) -> reads.onReadAt(read, index);
+            case Effect.RejectRead(var read, var reason) ->
+                    leaderWait.onRejected(reads.remove(read), reason);
+            case Effect.ChangeDone done -> changes.onDone(done);
+            case Effect.RejectChange rejected -> changes.onReject(rejected);
+            case Effect.TransferDone done -> changes.onDone(done);
+            case Effect.RejectTransfer rejected -> changes.onReject(rejected);
+            case Effect.RevertNoted noted -> changes.onDone(noted);
+            case Effect.Restore(var snapshot) -> log.restore(snapshot);
+            case Effect.Purge(var through) -> log.purge(through);
+            case Effect.SendSnapshot(var to, var term) -> lanes.sendSnapshot(to, term);
+            case Effect.CancelSnapshot(var to) -> lanes.cancelSnapshot(to);
+            case Effect.DiscardSnapshot _ -> {} // It holds only committed entries, so it can stay.
+            case Effect.ReportRevert revert -> operatorLog.onRevert(revert);
+        }
+    }
+
+    private void persist(Effect.Persist persist) {
+        if (linger.isOn() && awaitsPeer(persist)) {
+            inbox.deferPersisted();
+        }
+        log.persist(persist);
+    }
+
+    /// Whether nothing follows from this write until another member sends a message: an
+    /// acknowledgement to a leader, or the commit index to a follower. One iteration can then
+    /// handle both.
+    private boolean awaitsPeer(Effect.Persist persist) {
+        var change = persist.log();
+        return change != null
+                && persist.ballot() == null
+                && persist.snapshot() == null
+                && change.entries().previous().index() == raft.durableIndex()
+                && raft.commitIndex() <= raft.durableIndex()
+                && !(isLeader() && raft.membership().isQuorum(List.of(setup.member())));
+    }
+
+    private boolean isLeader() {
+        return raft.role() instanceof Role.Leader;
+    }
+
+    private long responseDeadline() {
+        return now + RESPONSE_TIMEOUT_ELECTIONS * setup.timing().electionMaxNanos();
+    }
+
+    /// Fails commands and reads that other lanes are working on. Only call this after the lane has
+    /// stopped.
+    void failInFlight(RaftException.Stopped maybeApplied) {
+        timeouts.failAll(maybeApplied);
+        lanes.applier().expireReads(Long.MAX_VALUE);
+    }
+
+    /// Fails all pending requests. Only call this after the lane has stopped.
+    void failAll(RaftException.Stopped notApplied, RaftException.Stopped maybeApplied) {
+        leaderWait.failAll(notApplied);
+        proposals.failAll(notApplied, maybeApplied);
+        reads.failAll(notApplied);
+        changes.failAll(maybeApplied);
+        forwardedChanges.failAll(maybeApplied);
+        statePublisher.failAll(notApplied);
+        deferred.forEach(inbox::put); // The inbox is closed, and fails them.
+        if (quiescence != null) {
+            quiescence.close();
+        }
+    }
+}

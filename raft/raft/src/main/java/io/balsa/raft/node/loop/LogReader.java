@@ -1,0 +1,95 @@
+package io.balsa.raft.node.loop;
+
+import io.balsa.raft.core.Effect.Send;
+import io.balsa.raft.core.Message;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.runtime.Lane;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogStore;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+
+/// The read lane. It reads uncached entries from disk for followers that are behind, so that the
+/// event loop never blocks on the disk.
+final class LogReader {
+    private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
+    private final Lane lane;
+    private final LogStore store;
+    private final PeerTransport.Link link;
+    private final Consumer<Throwable> onFailure;
+    private boolean hasFailed;
+
+    /// An [Message.AppendEntries] to send once its entries have been read.
+    ///
+    /// @param end its last entries, as far as they are cached; they may not be on disk yet
+    record Request(Send send, List<Entry> end) {}
+
+    LogReader(
+            RaftSetup.Environment environment,
+            PeerTransport.Link link,
+            Consumer<Throwable> onFailure) {
+        lane = environment.runtime().lane("read", this::run);
+        store = environment.store();
+        this.link = link;
+        this.onFailure = onFailure;
+    }
+
+    void add(Request request) {
+        requests.add(request);
+        lane.wake();
+    }
+
+    /// One run of the lane.
+    void run() {
+        var request = requests.poll();
+        while (request != null && !hasFailed) {
+            try {
+                fetchAndSend(request);
+            } catch (IOException | RuntimeException | Error e) {
+                hasFailed = true;
+                onFailure.accept(e);
+            }
+            request = requests.poll();
+        }
+    }
+
+    void close() {
+        lane.close();
+    }
+
+    private void fetchAndSend(Request request) throws IOException {
+        if (!(request.send().message() instanceof Message.AppendEntries append)) {
+            throw new IllegalArgumentException("only entries are read from disk");
+        }
+        var slice = append.entries();
+        var entries = new ArrayList<Entry>((int) slice.length());
+        var last = slice.lastIndex() - request.end().size();
+        while (slice.previous().index() + entries.size() < last) {
+            var next = slice.firstIndex() + entries.size();
+            var more = store.read(next, last, Long.MAX_VALUE);
+            if (more.isEmpty()) {
+                return; // Purged or truncated meanwhile.
+            }
+            entries.addAll(more);
+        }
+        entries.addAll(request.end());
+        if (isAllOf(slice, entries)) {
+            link.send(request.send().to(), new PeerMessage.Protocol(append, entries));
+        }
+    }
+
+    /// If this member has lost leadership, its log may have been truncated; there is then nothing
+    /// to send.
+    private static boolean isAllOf(LogSlice slice, List<Entry> entries) {
+        return entries.stream()
+                .allMatch(entry -> entry.id().term() == slice.termAt(entry.id().index()));
+    }
+}

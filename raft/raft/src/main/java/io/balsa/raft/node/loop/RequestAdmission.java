@@ -1,0 +1,215 @@
+package io.balsa.raft.node.loop;
+
+import io.balsa.raft.Applied;
+import io.balsa.raft.Consistency;
+import io.balsa.raft.RaftException;
+import io.balsa.raft.RequestOptions;
+import io.balsa.raft.node.Node.LocalRead;
+import io.balsa.raft.node.NodeLimits;
+import io.balsa.raft.node.apply.PendingRequest;
+import io.balsa.raft.node.apply.PendingRequest.Command;
+import io.balsa.raft.node.metrics.RaftCounter;
+import io.balsa.raft.node.monitor.CounterRecorder;
+import io.balsa.raft.node.runtime.Nanos;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/// Checks proposals and reads against the limits, then passes them to the lanes.
+public final class RequestAdmission<R> {
+    private final RunningMember<R> runningMember;
+    private final Inbox<R> inbox;
+    private final NodeLimits limits;
+    private final QueueBudget reads;
+    private final CounterRecorder counterRecorder;
+
+    public RequestAdmission(RunningMember<R> runningMember) {
+        this.runningMember = runningMember;
+        inbox = runningMember.inbox();
+        limits = runningMember.setup().nodeLimits();
+        counterRecorder = runningMember.metrics().counterRecorder();
+        var limit = new QueueBudget.Limit("pending reads", "readsMax", limits.readsMax());
+        reads = new QueueBudget(limit, limit);
+    }
+
+    public CompletableFuture<Applied<R>> propose(ByteBuffer command, RequestOptions options) {
+        var tooLarge = tooLarge(command);
+        if (tooLarge != null) {
+            return CompletableFuture.failedFuture(rejected(tooLarge, 1));
+        }
+        var future = new RequestTimeouts.Future<Applied<R>>();
+        var pending =
+                new Command<R>(taken(command, options), future, expiry(options), waits(options));
+        var limit = inbox.offer(item(pending, options));
+        if (limit != null) {
+            pending.fail(rejected(limit.exceeded(), 1));
+        }
+        return future;
+    }
+
+    /// A copy of the command, so that the caller can reuse the buffer.
+    private static ByteBuffer taken(ByteBuffer command, RequestOptions options) {
+        if (options.isUncopied()) {
+            return command.asReadOnlyBuffer();
+        }
+        var bytes = command.remaining();
+        return ByteBuffer.allocate(bytes).put(0, command, command.position(), bytes);
+    }
+
+    private Inbox.Item<R> item(Command<R> pending, RequestOptions options) {
+        return options.term() == 0
+                ? new Inbox.Item.Propose<>(pending)
+                : new Inbox.Item.ProposeAll<>(List.of(pending), pending.bytes(), options.term());
+    }
+
+    public List<CompletableFuture<Applied<R>>> proposeAll(
+            List<ByteBuffer> commands, RequestOptions options) {
+        var futures = new ArrayList<CompletableFuture<Applied<R>>>(commands.size());
+        commands.forEach(_ -> futures.add(new CompletableFuture<>()));
+        RaftException rejection = tooLarge(commands);
+        if (rejection == null && !commands.isEmpty()) {
+            var limit = inbox.offer(batchOf(commands, futures, options));
+            rejection = limit == null ? null : limit.exceeded();
+        }
+        if (rejection != null) {
+            var reason = rejected(rejection, commands.size());
+            futures.forEach(future -> future.completeExceptionally(reason));
+        }
+        return futures;
+    }
+
+    private Inbox.Item<R> batchOf(
+            List<ByteBuffer> commands,
+            List<CompletableFuture<Applied<R>>> futures,
+            RequestOptions options) {
+        var expiry = expiry(options);
+        var callers = new ArrayList<Command<R>>(commands.size());
+        var bytes = 0L;
+        for (var future : futures) {
+            var command = taken(commands.get(callers.size()), options);
+            callers.add(new Command<>(command, future, expiry, waits(options)));
+            bytes += command.remaining();
+        }
+        return new Inbox.Item.ProposeAll<>(List.copyOf(callers), bytes, options.term());
+    }
+
+    public boolean submit(ByteBuffer command) {
+        RaftException rejection = tooLarge(command);
+        if (rejection == null) {
+            var taken = taken(command, RequestOptions.DEFAULT);
+            var pending = new Command<R>(taken, null, Long.MAX_VALUE, false);
+            var limit = inbox.offer(new Inbox.Item.Propose<>(pending));
+            rejection = limit == null ? null : limit.exceeded();
+        }
+        if (rejection != null) {
+            counterRecorder.rejected(rejection, 1);
+        }
+        return rejection == null && !inbox.isClosed();
+    }
+
+    private RaftException.@Nullable TooLarge tooLarge(ByteBuffer command) {
+        return command.remaining() <= limits.commandBytesMax()
+                ? null
+                : new RaftException.TooLarge(
+                        "the command has %d bytes; the limit (commandBytesMax) is %d"
+                                .formatted(command.remaining(), limits.commandBytesMax()));
+    }
+
+    /// Commands that belong together must fit into one message.
+    private RaftException.@Nullable TooLarge tooLarge(List<ByteBuffer> commands) {
+        var message = runningMember.setup().limits();
+        var count = commands.size();
+        var bytes = 0L;
+        for (var command : commands) {
+            var tooLarge = tooLarge(command);
+            if (tooLarge != null) {
+                return tooLarge;
+            }
+            bytes += command.remaining();
+        }
+        if (count > message.messageEntriesMax()) {
+            return new RaftException.TooLarge(
+                    "there are %d commands in one proposal; the limit (messageEntriesMax) is %d"
+                            .formatted(count, message.messageEntriesMax()));
+        }
+        if (count > 1 && bytes > message.messageBytesMax()) {
+            return new RaftException.TooLarge(
+                    "the commands of one proposal have %d bytes; the limit (messageBytesMax) is %d"
+                            .formatted(bytes, message.messageBytesMax()));
+        }
+        return null;
+    }
+
+    public <T> CompletableFuture<T> read(
+            Consistency consistency, Supplier<T> query, RequestOptions options) {
+        var limit = reads.add(1, 0);
+        if (limit != null) {
+            return CompletableFuture.failedFuture(rejected(limit.exceeded(), 1));
+        }
+        var future = new BudgetedRead<T>(reads);
+        var read =
+                new PendingRequest.Read<>(
+                        query, future, expiry(options), options.reader(), !options.failsFast());
+        switch (consistency) {
+            case LOCAL -> {
+                counterRecorder.count(RaftCounter.READS_LOCAL);
+                runningMember.read(read);
+                if (options.timeoutNanos() > 0) { // ApplyMonitor enforces the default timeout.
+                    inbox.put(new Inbox.Item.ExpireLater<>(read));
+                }
+            }
+            case LINEARIZABLE -> {
+                counterRecorder.count(RaftCounter.READS_LINEARIZABLE);
+                enqueue(read, false);
+            }
+            case LEASE -> {
+                counterRecorder.count(RaftCounter.READS_LEASE);
+                enqueue(read, true);
+            }
+        }
+        return future;
+    }
+
+    private void enqueue(PendingRequest.Read<?> read, boolean lease) {
+        var limit = inbox.offer(new Inbox.Item.Read<>(read, lease));
+        if (limit != null) {
+            read.fail(rejected(limit.exceeded(), 1));
+        }
+    }
+
+    public <T> CompletableFuture<LocalRead<T>> readLocal(Supplier<T> query) {
+        return read(
+                Consistency.LOCAL,
+                () -> {
+                    var result = query.get();
+                    var state = runningMember.state();
+                    return new LocalRead<>(
+                            result,
+                            state.appliedIndex(),
+                            state.commitIndex(),
+                            state.leaderContactAgeNanos());
+                },
+                RequestOptions.DEFAULT);
+    }
+
+    private <E extends RaftException> E rejected(E reason, int requests) {
+        counterRecorder.rejected(reason, requests);
+        return reason;
+    }
+
+    /// A command for the leader of one term has no other leader to wait for.
+    private static boolean waits(RequestOptions options) {
+        return !options.failsFast() && options.term() == 0;
+    }
+
+    private long expiry(RequestOptions options) {
+        var timeout =
+                options.timeoutNanos() == 0 ? limits.requestTimeoutNanos() : options.timeoutNanos();
+        return timeout == Long.MAX_VALUE ? timeout : Nanos.after(runningMember.now(), timeout);
+    }
+}

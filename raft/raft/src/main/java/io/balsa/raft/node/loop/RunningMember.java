@@ -1,0 +1,421 @@
+package io.balsa.raft.node.loop;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.balsa.raft.DivergedException;
+import io.balsa.raft.RaftException;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.Subscription;
+import io.balsa.raft.core.Event;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.LeadershipListener;
+import io.balsa.raft.node.Node;
+import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.apply.Applier;
+import io.balsa.raft.node.apply.DivergenceCheck;
+import io.balsa.raft.node.apply.PendingRequest;
+import io.balsa.raft.node.metrics.EntryStage;
+import io.balsa.raft.node.metrics.Histogram;
+import io.balsa.raft.node.metrics.RaftCounter;
+import io.balsa.raft.node.metrics.RaftCounters;
+import io.balsa.raft.node.monitor.NodeMetrics;
+import io.balsa.raft.node.read.StateListeners;
+import io.balsa.raft.node.read.StateWaits;
+import io.balsa.raft.node.runtime.FailFastRuntime;
+import io.balsa.raft.node.runtime.Lane;
+import io.balsa.raft.node.runtime.Nanos;
+import io.balsa.raft.node.snapshot.SnapshotBuilder;
+import io.balsa.raft.node.snapshot.SnapshotLanes;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// The implementation behind [Node]: wires up a member's lanes, and starts and stops them.
+public final class RunningMember<R> {
+    private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+
+    private final RaftSetup<R> setup;
+    private final Inbox<R> inbox;
+    private final NodeMetrics metrics;
+    private final Lanes<R> lanes;
+    private final EventLoop<R> loop;
+    private final Lane loopLane;
+    private final AtomicBoolean isStopping = new AtomicBoolean();
+    private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+    private final CompletableFuture<Throwable> reportedFailure = new CompletableFuture<>();
+    private final CompletableFuture<Void> termination = new CompletableFuture<>();
+
+    private volatile boolean isListening;
+
+    private RunningMember(RaftSetup<R> given) {
+        setup = given.on(new FailFastRuntime(given.environment().runtime(), this::fail));
+        var environment = setup.environment();
+        metrics =
+                new NodeMetrics(
+                        setup.member(),
+                        setup.timing(),
+                        environment.runtime()::now,
+                        environment.observer());
+        var host = environment.hosting();
+        var memory = host == null ? null : host.memory();
+        inbox = new Inbox<>(setup.nodeLimits(), metrics, this::isGathering, this::wakeLoop, memory);
+        var restoredState = RestoredState.of(setup);
+        var link =
+                metrics.counting(
+                        environment.transport().join(setup.group(), new MessageReceiver()));
+        var snapshots = snapshots(restoredState);
+        var applier = new Applier<>(setup, restoredState.state(), snapshots, this::fail);
+        var divergence = new DivergenceCheck(setup, link, applier, metrics.counterRecorder());
+        var writer = new DiskWriter(environment, link, inbox, metrics, this::fail);
+        var reader = new LogReader(environment, link, this::fail);
+        var apply = new SnapshotLanes.ApplyLane(applier::considerSnapshot, applier::appliedIndex);
+        var snapshotLanes =
+                snapshots == null
+                        ? null
+                        : new SnapshotLanes(
+                                setup, snapshots, link, this::report, () -> state().term(), apply);
+        lanes = new Lanes<>(link, applier, divergence, writer, reader, snapshotLanes);
+        loop = new EventLoop<>(setup, restoredState, inbox, lanes, metrics);
+        loopLane = environment.runtime().nonBlockingLane("loop", this::runIteration);
+        applier.onRun(this::onApplied);
+    }
+
+    private @Nullable SnapshotBuilder snapshots(RestoredState restoredState) {
+        var store = setup.environment().snapshots();
+        if (store == null) {
+            return null;
+        }
+        var builder = new SnapshotBuilder(store, setup.snapshots().policy(), this::report);
+        builder.countApplied(restoredState.state(), restoredState.sizes());
+        return builder;
+    }
+
+    private void report(Event event) {
+        inbox.put(new Inbox.Item.LaneEvent<>(event));
+    }
+
+    public static <R> RunningMember<R> start(RaftSetup<R> setup) {
+        var runningMember = new RunningMember<>(setup);
+        runningMember.inbox.put(new Inbox.Item.Start<>());
+        if (runningMember.lanes.snapshots() != null) {
+            runningMember.lanes.snapshots().begin();
+        }
+        runningMember.isListening = true;
+        return runningMember;
+    }
+
+    public RaftSetup<R> setup() {
+        return setup;
+    }
+
+    /// The entry point for all input to the event loop.
+    public Inbox<R> inbox() {
+        return inbox;
+    }
+
+    NodeMetrics metrics() {
+        return metrics;
+    }
+
+    public long now() {
+        return setup.environment().runtime().now();
+    }
+
+    public RaftState state() {
+        return loop.statePublisher().state();
+    }
+
+    public SortedSet<MemberId> divergedFrom() {
+        return lanes.divergence().divergedFrom();
+    }
+
+    public RaftCounters counters() {
+        return metrics.counterRecorder().counters();
+    }
+
+    public Map<EntryStage, Histogram> stages() {
+        return metrics.stages().histograms();
+    }
+
+    public void measureStages(boolean isOn) {
+        metrics.stages().set(isOn);
+    }
+
+    public Histogram diskWrites() {
+        return metrics.diskWrites();
+    }
+
+    public CompletableFuture<EntryId> takeSnapshot() {
+        return lanes.takeSnapshot();
+    }
+
+    public CompletableFuture<ByteBuffer> readFile(MemberId from, PeerMessage.BlockRequest request) {
+        return lanes.readFile(from, request);
+    }
+
+    public void fetchSnapshot() {
+        var state = state();
+        var leader = state.leader();
+        if (leader != null && !leader.equals(setup.member())) {
+            lanes.fetchSnapshot(leader, state.term());
+        }
+    }
+
+    /// Completes `future` with the first state that meets `condition`, or fails it on timeout.
+    public void awaitState(
+            String what,
+            Predicate<RaftState> condition,
+            long timeoutNanos,
+            CompletableFuture<RaftState> future) {
+        var deadline = Nanos.after(now(), timeoutNanos);
+        var wait = new StateWaits.Wait(what, condition, timeoutNanos, deadline, future);
+        inbox.put(new Inbox.Item.AwaitState<>(wait));
+    }
+
+    public Subscription watch(Consumer<RaftState> listener) {
+        return listeners().add(listener);
+    }
+
+    public Subscription watchGroup(Consumer<RaftState> listener) {
+        return listeners().addForGroup(listener);
+    }
+
+    public Subscription onLeaderChange(Consumer<RaftState> listener) {
+        return listeners().addForLeader(listener);
+    }
+
+    public Subscription onLeadership(LeadershipListener listener) {
+        return listeners().add(listener);
+    }
+
+    private StateListeners listeners() {
+        return loop.statePublisher().listeners();
+    }
+
+    /// Reads the current state of the state machine.
+    void read(PendingRequest.Read<?> query) {
+        lanes.applier().read(0, List.of(query));
+        if (lanes.applier().hasWork()) {
+            lanes.applier().wake();
+        }
+        if (setup.environment().hosting() != null) {
+            loop.onLocalRead();
+        }
+        if (isStopping.get()) {
+            query.fail(stopped(false));
+        }
+    }
+
+    // ---- Lanes ----
+
+    private void wakeLoop() {
+        loopLane.wake();
+    }
+
+    private boolean isGathering() {
+        return loop.isGathering();
+    }
+
+    private void runIteration() {
+        loopLane.wakeAt(loop.runIteration());
+        if (loop.isGathering() ? inbox.isCutShort() : !inbox.isEmpty()) {
+            loopLane.wake();
+        }
+    }
+
+    /// Called after each run of the apply lane. Wakes the lanes that wait for applied entries.
+    private void onApplied() {
+        var now = now();
+        lanes.applier().wakeAt(lanes.divergence().run(now));
+        metrics.stages().onApplied(now);
+        if (lanes.snapshots() != null) {
+            lanes.snapshots().onApplied();
+        }
+        metrics.counterRecorder()
+                .count(RaftCounter.ENTRIES_APPLIED, lanes.applier().takeAppliedCommands());
+        if (loop.statePublisher().isFollowed() || loop.isGathering()) {
+            loopLane.wake();
+        }
+    }
+
+    // ---- Shutdown ----
+
+    public CompletableFuture<Void> termination() {
+        return termination;
+    }
+
+    public CompletableFuture<Throwable> failure() {
+        return reportedFailure;
+    }
+
+    private void fail(Throwable reason) {
+        try {
+            if (failure.compareAndSet(null, reason)) {
+                // Reported before it is logged, because logging may hang.
+                reportedFailure.complete(reason);
+                logEnd(reason);
+            }
+        } finally {
+            stop(); // Even if logging runs out of memory.
+        }
+    }
+
+    private void logEnd(Throwable reason) {
+        var log = setup.environment().logger(LOG);
+        if (reason instanceof DivergedException) {
+            log.error("member {} is stopping: {}", setup.member(), reason.getMessage());
+        } else {
+            log.error(
+                    "member {} is stopping: {}. Its data is unchanged: fix the cause,"
+                            + " then restart it",
+                    setup.member(),
+                    described(reason),
+                    reason);
+        }
+    }
+
+    public void stop() {
+        if (!isStopping.compareAndSet(false, true)) {
+            return;
+        }
+        loopLane.close();
+        var notApplied = stopped(false);
+        var maybeApplied = stopped(true);
+        inbox.close(notApplied);
+        loop.failAll(notApplied, maybeApplied);
+        var hasWritten = closeLanes(maybeApplied);
+        lanes.link().close();
+        lanes.applier().failAll(maybeApplied, notApplied);
+        if (hasWritten) {
+            closeStore();
+        }
+        listeners().close();
+        var reason = failure.get();
+        if (reason == null) {
+            termination.complete(null);
+        } else {
+            termination.completeExceptionally(reason);
+        }
+    }
+
+    /// A callback on the apply lane may be blocked on a future of this member. Fail those futures
+    /// after a delay, so that the lane can stop.
+    private boolean closeLanes(RaftException.Stopped maybeApplied) {
+        var isClosed = new CompletableFuture<Boolean>();
+        var _ =
+                isClosed.completeOnTimeout(false, 2 * Lanes.APPLY_GRACE_NANOS, NANOSECONDS)
+                        .thenAccept(inTime -> {
+                            if (!inTime) {
+                                loop.failInFlight(maybeApplied);
+                            }
+                        });
+        var hasWritten = lanes.close(setup.environment().runtime());
+        isClosed.complete(true);
+        return hasWritten;
+    }
+
+    private void closeStore() {
+        if (failure.get() instanceof DivergedException diverged) {
+            markUnusable(String.valueOf(diverged.getMessage()));
+        }
+        try {
+            setup.environment().store().close();
+            if (setup.environment().snapshots() != null) {
+                setup.environment().snapshots().close();
+            }
+        } catch (IOException e) {
+            LOG.warn("member {} could not close its log: {}", setup.member(), e.getMessage());
+        }
+    }
+
+    private void markUnusable(String reason) {
+        try {
+            setup.environment().store().markUnusable(reason);
+        } catch (IOException e) {
+            LOG.error(
+                    "member {} could not mark its data as unusable: {}. Do not restart it",
+                    setup.member(),
+                    e.getMessage());
+        }
+    }
+
+    private RaftException.Stopped stopped(boolean mayHaveBeenApplied) {
+        var reason = failure.get();
+        return new RaftException.Stopped(
+                "member %s has stopped%s"
+                        .formatted(setup.member(), reason == null ? "" : ": " + described(reason)),
+                mayHaveBeenApplied);
+    }
+
+    private static String described(Throwable reason) {
+        return reason.getMessage() == null ? reason.toString() : reason.getMessage();
+    }
+
+    /// Receives messages, on transport threads.
+    private final class MessageReceiver implements PeerTransport.Receiver {
+        @Override
+        public void onMessage(MemberId from, PeerMessage message) {
+            if (!isListening) {
+                return;
+            }
+            if (isSnapshotOfOtherLeader(from, message)) {
+                metrics.counterRecorder()
+                        .count(RaftCounter.MESSAGES_DROPPED); // The leader retries.
+            } else if (message instanceof PeerMessage.Transfer transfer) {
+                lanes.onTransfer(from, transfer);
+            } else if (message instanceof PeerMessage.AppliedDigest digest) {
+                lanes.onDigest(from, digest);
+            } else if (inbox.offerMessage(from, message)) {
+                metrics.counterRecorder().count(RaftCounter.MESSAGES_RECEIVED);
+            } else {
+                metrics.counterRecorder().count(RaftCounter.MESSAGES_DROPPED);
+            }
+        }
+
+        /// An offer of a later term would make the receiver ignore all leaders before that term.
+        private boolean isSnapshotOfOtherLeader(MemberId from, PeerMessage message) {
+            return switch (message) {
+                case PeerMessage.SnapshotOffer offer -> !isLeader(from, offer.term());
+                case PeerMessage.SnapshotRequest(var term) ->
+                        !isLeader(setup.member(), term)
+                                || !state().followers().containsKey(from)
+                                || term != state().term();
+                default -> false;
+            };
+        }
+
+        private boolean isLeader(MemberId from, long term) {
+            var current = state();
+            return from.equals(current.leader()) && term <= current.term();
+        }
+
+        @Override
+        public void onUnreachable(MemberId member) {
+            if (isListening) {
+                inbox.put(new Inbox.Item.Unreachable<>(member));
+            }
+        }
+
+        @Override
+        public void onDisconnected(MemberId member) {
+            if (isListening) {
+                inbox.put(new Inbox.Item.LaneEvent<>(new Event.Disconnected(member)));
+            }
+        }
+    }
+}

@@ -1,0 +1,27 @@
+/// Runs a member of a Raft group. This package is the public API for applications that embed Raft.
+///
+/// Applications use a [Node]. To start one, create a [RaftSetup] with a [StateMachine] and a
+/// [RaftSetup.Environment]: a [NodeRuntime] (clock and threads), a log store (disk) and a
+/// [PeerTransport] (network). The simulator replaces only this environment. A member's metrics are
+/// in [io.balsa.raft.node.metrics], and its threads and clock in [io.balsa.raft.node.runtime].
+///
+/// Internally, work runs on *lanes*: serial executors, each with its own queue.
+///
+/// - the event loop (`EventLoop`) owns the protocol core: it steps the core with all queued input,
+///   then executes the effects
+/// - the disk lane (`DiskWriter`) writes all queued entries in one batch, then sends the messages
+///   that depend on them
+/// - the apply lane (`Applier`) owns the state machine, and completes callers' futures
+/// - the read lane (`LogReader`) reads uncached entries for followers that are behind
+/// - the snapshot lane (`SnapshotBuilder`) writes snapshots while commands are applied
+/// - the transfer lane (`SnapshotTransferLane`) sends and receives snapshots
+///
+/// `PendingProposals` and `PendingReads` track requests in flight; `EntryCache` keeps the tail of
+/// the log in memory. All subpackages may use the public types of this package, which calls into
+/// the implementation only through the `loop` package.
+@NullMarked
+package io.balsa.raft.node;
+
+import io.balsa.raft.node.runtime.NodeRuntime;
+
+import org.jspecify.annotations.NullMarked;

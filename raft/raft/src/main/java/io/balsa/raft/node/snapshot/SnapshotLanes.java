@@ -1,0 +1,111 @@
+package io.balsa.raft.node.snapshot;
+
+import io.balsa.raft.core.Event;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.runtime.Lane;
+import io.balsa.raft.node.runtime.NodeRuntime;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/// A member's snapshot lanes: one takes snapshots, the other sends and receives them.
+public final class SnapshotLanes {
+    private final SnapshotBuilder builder;
+    private final @Nullable BackgroundMerge merge;
+    private final SnapshotTransferLane traffic;
+    private final NodeRuntime runtime;
+    private final Observer observer;
+    private final Runnable consider;
+    private final Lane lane;
+
+    /// What these lanes need of the apply lane.
+    ///
+    /// @param considerSnapshot makes it check whether a snapshot is due
+    public record ApplyLane(Runnable considerSnapshot, LongSupplier appliedIndex) {}
+
+    /// @param link the link to other members
+    /// @param report receives events for the core
+    /// @param term the member's current term
+    public SnapshotLanes(
+            RaftSetup<?> setup,
+            SnapshotBuilder builder,
+            PeerTransport.Link link,
+            Consumer<Event> report,
+            LongSupplier term,
+            ApplyLane apply) {
+        this.builder = builder;
+        consider = apply.considerSnapshot();
+        runtime = setup.environment().runtime();
+        observer = setup.environment().observer();
+        merge = merge(setup);
+        lane = runtime.lane("snapshot", this::run);
+        var source =
+                new FileSource(
+                        setup.member(),
+                        setup.machine().files(),
+                        builder.store(),
+                        index -> apply.appliedIndex().getAsLong() >= index && !builder.isStoring(),
+                        setup.snapshots().transfer());
+        traffic = new SnapshotTransferLane(source, link, report, term, setup.environment());
+    }
+
+    private @Nullable BackgroundMerge merge(RaftSetup<?> setup) {
+        var merger = setup.machine().merger();
+        var environment =
+                new BackgroundMerge.Environment(runtime::now, observer, builder::isStopping);
+        return merger == null
+                ? null
+                : new BackgroundMerge(
+                        builder.store(), merger, setup.snapshots().merges(), environment);
+    }
+
+    /// The lane that sends and receives snapshots.
+    public SnapshotTransferLane traffic() {
+        return traffic;
+    }
+
+    /// Starts the timer for periodic snapshots.
+    public void begin() {
+        lane.wake();
+    }
+
+    /// Takes a snapshot after any snapshot in progress. Completes with its last entry.
+    public CompletableFuture<EntryId> take() {
+        var future = builder.request();
+        consider.run();
+        return future;
+    }
+
+    /// Called after a run of the apply lane, which may have supplied a view.
+    public void onApplied() {
+        if (builder.hasWork()) {
+            lane.wake();
+        }
+    }
+
+    private void run() {
+        var next = builder.run(runtime::now, observer);
+        lane.wakeAt(merge == null ? next : Math.min(next, merge.run()));
+        if (builder.isWanted()) {
+            consider.run();
+        }
+    }
+
+    /// Aborts the snapshot in progress at its next write.
+    public void stop() {
+        builder.stop();
+    }
+
+    /// Stops both lanes. Only call this after the apply lane has stopped.
+    public void close() {
+        lane.close();
+        builder.close();
+        traffic.close();
+    }
+}

@@ -1,0 +1,5 @@
+/// The API.
+@NullMarked
+package io.balsa.raft;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,84 @@
+package io.balsa.raft.spi;
+
+import static io.balsa.raft.core.Check.check;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/// The payload size of every entry in the log. It takes four bytes for each, in chunks, so that a
+/// long log is never copied. Not thread-safe.
+public final class EntrySizeTable {
+    private static final int CHUNK_SHIFT = 12;
+    private static final int CHUNK_ENTRIES = 1 << CHUNK_SHIFT;
+
+    /// The first chunk doubles from this size, because a process may have thousands of short logs.
+    private static final int FIRST_CHUNK_ENTRIES = 8;
+
+    private final List<int[]> chunks = new ArrayList<>();
+    private long origin;
+    private long firstIndex;
+    private long nextIndex;
+
+    /// An empty table for a log whose first entry is at `firstIndex`.
+    public EntrySizeTable(long firstIndex) {
+        reset(firstIndex - 1);
+    }
+
+    public int bytesAt(long index) {
+        check(
+                index >= firstIndex && index < nextIndex,
+                "a size is looked up only for an entry in the log");
+        var place = index - origin;
+        return chunks.get((int) (place >> CHUNK_SHIFT))[(int) place & (CHUNK_ENTRIES - 1)];
+    }
+
+    /// Adds the payload size of the next entry.
+    public void append(int payloadBytes) {
+        var place = nextIndex - origin;
+        if ((place >> CHUNK_SHIFT) == chunks.size()) {
+            chunks.add(new int[chunks.isEmpty() ? FIRST_CHUNK_ENTRIES : CHUNK_ENTRIES]);
+        }
+        var chunk = chunks.getLast();
+        var offset = (int) place & (CHUNK_ENTRIES - 1);
+        if (offset == chunk.length) {
+            chunk = Arrays.copyOf(chunk, 2 * offset);
+            chunks.set(chunks.size() - 1, chunk);
+        }
+        chunk[offset] = payloadBytes;
+        nextIndex++;
+    }
+
+    /// Removes the entries after `index`.
+    public void truncateAfter(long index) {
+        check(index >= firstIndex - 1, "purged entries are not truncated");
+        nextIndex = Math.min(nextIndex, index + 1);
+        var needed = (int) ((nextIndex - origin + CHUNK_ENTRIES - 1) >> CHUNK_SHIFT);
+        while (chunks.size() > needed) {
+            chunks.removeLast();
+        }
+    }
+
+    /// Removes the entries up to `index`, inclusive, which were purged.
+    public void purgeThrough(long index) {
+        check(index < nextIndex, "only entries in the log are purged");
+        firstIndex = Math.max(firstIndex, index + 1);
+        var unused = (int) ((firstIndex - origin) >> CHUNK_SHIFT);
+        if (unused > 0) {
+            chunks.subList(0, Math.min(unused, chunks.size())).clear();
+            origin += (long) unused << CHUNK_SHIFT;
+        }
+    }
+
+    /// Removes everything. The next entry follows `lastIndex`.
+    public void reset(long lastIndex) {
+        chunks.clear();
+        origin = lastIndex + 1;
+        firstIndex = origin;
+        nextIndex = origin;
+    }
+
+    public long lastIndex() {
+        return nextIndex - 1;
+    }
+}

@@ -1,0 +1,195 @@
+package io.balsa.raft.transport.socket;
+
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.transport.message.MessageEncoder;
+import io.balsa.raft.transport.message.OutboundMessage;
+import io.balsa.raft.transport.protocol.Disconnect;
+import io.balsa.raft.transport.protocol.TrafficKind;
+import io.balsa.raft.transport.v1.Wire.Hello;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.Future;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// Sends one kind of traffic to one member, and reconnects as often as necessary. Any thread may
+/// send. Everything else runs on the event loop.
+final class TrafficSender implements OutboundConnection.Owner {
+    private final MemberId member;
+    private final Dialer dialer;
+    private final TrafficKind traffic;
+    private final ConnectionContext context;
+    private final Reachability reachability;
+    private final Counters.Peer counters;
+    private final EventLoop loop;
+    private final SendQueue queue;
+    private final RedialBackoff backoff;
+
+    /// True from the request for a flush until it starts writing. It stays true while the
+    /// connection is not writable, to avoid useless wake-ups of the event loop.
+    private final AtomicBoolean isFlushDue = new AtomicBoolean();
+
+    private final Runnable flush = this::flush;
+
+    private @Nullable OutboundConnection connection;
+    private @Nullable Future<?> redial;
+    private long openedAt;
+    private boolean isOpen;
+    private boolean isClosed;
+
+    TrafficSender(
+            MemberId member,
+            PossibleAddresses addresses,
+            TrafficKind traffic,
+            ConnectionContext context,
+            Reachability r) {
+        this.member = member;
+        this.dialer = context.dialer(addresses);
+        this.traffic = traffic;
+        this.context = context;
+        this.reachability = r;
+        this.counters = context.counters().of(member);
+        this.loop = context.loop();
+        this.queue = new SendQueue(context.limits());
+        this.backoff = new RedialBackoff(context.timing(), new SplittableRandom());
+    }
+
+    /// Queues `message`, or drops it. Can be called on any thread, and never blocks.
+    void send(OutboundMessage message) {
+        switch (queue.offer(message)) {
+            case QUEUED -> {
+                if (isFlushDue.compareAndSet(false, true)) {
+                    context.flushScheduler().add(flush);
+                }
+            }
+            case FULL_NOW -> {
+                counters.messagesDropped.increment();
+                context.execute(reachability::onOverflow);
+            }
+            case DROPPED -> counters.messagesDropped.increment();
+        }
+    }
+
+    void open() {
+        queue.open();
+        context.execute(this::dial);
+    }
+
+    private void dial() {
+        redial = null;
+        if (!isClosed) {
+            queue.open();
+            dialer.next(this::connect, this::onConnectFailed);
+        }
+    }
+
+    private void connect(InetSocketAddress address) {
+        if (!isClosed) {
+            connection =
+                    new OutboundConnection(context, member, context.stream(address, traffic), this);
+            connection.dial(traffic);
+        }
+    }
+
+    /// Skips the backoff and reconnects now, because the member has shown that it is up.
+    void reconnectNow() {
+        if (redial != null && redial.cancel(false)) {
+            dial();
+        }
+    }
+
+    @Override
+    public void onOpen(Hello response) {
+        isOpen = true;
+        dialer.onConnected();
+        reachability.onHello(response);
+        openedAt = System.nanoTime();
+        reachability.onConnected(traffic);
+        counters.setConnected(true);
+        flush();
+    }
+
+    @Override
+    public void onReady() {
+        flush();
+    }
+
+    private void flush() {
+        if (connection == null || !connection.isReady()) {
+            return;
+        }
+        isFlushDue.set(false);
+        do {
+            var messages = queue.take();
+            if (messages.isEmpty()) {
+                return;
+            }
+            write(connection, messages);
+        } while (connection != null && connection.isReady());
+    }
+
+    private void write(OutboundConnection connection, List<OutboundMessage> messages) {
+        var frame = MessageEncoder.frameOf(connection.head(), messages, context.scratch());
+        if (frame.bytes() > context.limits().frameBytesMax()) {
+            counters.messagesDropped.add(messages.size());
+            reachability.onOversize(frame.bytes(), context.limits().frameBytesMax());
+            return;
+        }
+        connection.write(frame);
+        context.counters().messagesSent.add(messages.size());
+    }
+
+    @Override
+    public void onClosed(Disconnect disconnect) {
+        connection = null;
+        if (isOpen) {
+            onLost(disconnect);
+        } else {
+            onConnectFailed(disconnect);
+        }
+    }
+
+    /// A steady connection is redialled at once, which shows whether the member's process has
+    /// ended.
+    private void onLost(Disconnect disconnect) {
+        isOpen = false;
+        context.counters().connectionsLost.increment();
+        if (System.nanoTime() - openedAt > context.timing().backoffMaxNanos()) {
+            backoff.reset();
+            onBroken(disconnect, 0);
+        } else {
+            onBroken(disconnect, backoff.next());
+        }
+    }
+
+    private void onConnectFailed(Disconnect disconnect) {
+        if (!isClosed) {
+            onBroken(disconnect, dialer.hasUntried() ? 0 : backoff.next());
+            reachability.onConnectFailed();
+        }
+    }
+
+    private void onBroken(Disconnect disconnect, long redialDelayNanos) {
+        counters.messagesDropped.add(queue.shut());
+        redial = loop.schedule(this::dial, redialDelayNanos, TimeUnit.NANOSECONDS);
+        reachability.onBroken(traffic, disconnect);
+        counters.setConnected(reachability.isConnected());
+    }
+
+    /// Closes the sender permanently. Queued messages are dropped.
+    void close() {
+        isClosed = true;
+        queue.shut();
+        if (redial != null) {
+            redial.cancel(false);
+        }
+        if (connection != null) {
+            connection.close();
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.balsa.raft.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.raft.RaftException;
+import io.balsa.raft.node.runtime.FailFastRuntime;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.concurrent.ExecutionException;
+
+/// Checks that a member stops when any of its lanes fails. Otherwise it would look alive, and
+/// others would wait for it.
+class DeadLaneTest {
+    private final Error noMemory = new OutOfMemoryError("no memory for this test");
+
+    private void assertEnded(Node<?> node) {
+        assertThat(node.termination())
+                .failsWithin(LocalGroup.LONG)
+                .withThrowableOfType(ExecutionException.class)
+                .withCause(noMemory);
+        assertThat(node.failure()).isCompletedWithValue(noMemory);
+    }
+
+    @Test
+    void stopsWhenTheSnapshotLaneFails(@TempDir Path directory) throws Exception {
+        try (var group = new DurableGroup(directory, 1)) {
+            var node = group.start(1);
+            node.await().recovered(LocalGroup.LONG).join();
+            group.propose(1, 10);
+            group.machine(1).failSnapshots(noMemory);
+
+            var snapshot = node.trigger().snapshot();
+
+            assertEnded(node);
+            assertThat(snapshot.exceptionNow()).isInstanceOf(RaftException.Stopped.class);
+        }
+    }
+
+    @Test
+    void stopsWhenTheListenerLaneFails() {
+        try (var group = LocalGroup.of(1)) {
+            var node = group.leader();
+
+            var _ =
+                    node.watch(state -> {
+                        throw noMemory;
+                    });
+
+            assertEnded(node);
+        }
+    }
+
+    @Test
+    void stopsWhenAnyLaneFails() {
+        var runtime = new ManualRuntime();
+        var failures = new ArrayList<Throwable>();
+        Runnable failing =
+                () -> {
+                    throw noMemory;
+                };
+        var failFast = new FailFastRuntime(runtime, failures::add);
+
+        failFast.lane("slow", failing).wake();
+        failFast.nonBlockingLane("quick", failing).wake();
+        runtime.run();
+
+        assertThat(failures).containsExactly(noMemory, noMemory);
+    }
+}

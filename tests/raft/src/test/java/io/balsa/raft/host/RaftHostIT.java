@@ -1,0 +1,369 @@
+package io.balsa.raft.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.raft.Applied;
+import io.balsa.raft.Consistency;
+import io.balsa.raft.GroupId;
+import io.balsa.raft.RaftException;
+import io.balsa.raft.RaftHost;
+import io.balsa.raft.StateMachine;
+import io.balsa.raft.StateMachines;
+import io.balsa.raft.StateView;
+import io.balsa.raft.core.ProtocolOptions;
+import io.balsa.raft.core.Timing;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.Node;
+import io.balsa.raft.testkit.contract.Polling;
+import io.balsa.raft.testkit.network.FreePorts;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Hosts with real sockets, disks and threads. `HostSimulationTest` covers faults.
+class RaftHostIT {
+    private static final int GROUPS = 30;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Timing TIMING = new Timing(25_000_000, 250_000_000, 500_000_000);
+    private static final Set<MemberId> FIRST_THREE = Set.of(id(1), id(2), id(3));
+
+    private final Map<Integer, RaftHost<Long>> hosts = new TreeMap<>();
+    private final String addresses = FreePorts.members(4);
+
+    @TempDir Path directory;
+
+    private static final class Counter implements StateMachine<Long> {
+        private final Runnable beforeCommand;
+        private long count;
+
+        Counter() {
+            this(() -> {});
+        }
+
+        Counter(Runnable beforeCommand) {
+            this.beforeCommand = beforeCommand;
+        }
+
+        @Override
+        public Long apply(EntryId id, ByteBuffer command) {
+            beforeCommand.run();
+            return ++count;
+        }
+
+        @Override
+        public StateView view() {
+            var viewed = count;
+            return out -> out.write(ByteBuffer.allocate(Long.BYTES).putLong(viewed).array());
+        }
+
+        @Override
+        public void restore(InputStream in) throws IOException {
+            count = ByteBuffer.wrap(in.readNBytes(Long.BYTES)).getLong();
+        }
+    }
+
+    @AfterEach
+    void closeHosts() {
+        hosts.values().forEach(RaftHost::close);
+    }
+
+    @Test
+    void groupsSurviveTheLossOfAHostAndARestartOfAll() throws Exception {
+        open(1, 2, 3);
+        for (var group = 1; group <= GROUPS; group++) {
+            host(1).create(new GroupId(group), FIRST_THREE).get(30, SECONDS);
+        }
+        Polling.until(
+                "quiescence",
+                () ->
+                        hosts.values().stream()
+                                .allMatch(host -> host.status().quiescent() == GROUPS));
+        assertThat(incrementAll(2)).hasSize(GROUPS).containsOnly(1L);
+
+        host(1).close();
+        assertThat(incrementAll(3)).hasSize(GROUPS).containsOnly(2L);
+
+        closeHosts();
+        open(1, 2, 3);
+        assertThat(host(1).groups()).hasSize(GROUPS);
+        assertThat(incrementAll(1)).containsOnly(3L);
+    }
+
+    @Test
+    void aReplicaMovesAwayAndBackWithItsSnapshot() throws Exception {
+        open(1, 2, 3, 4);
+        var group = new GroupId(7);
+        host(1).create(group, FIRST_THREE).get(30, SECONDS);
+        increment(1, group);
+        for (var host = 1; host <= 3; host++) {
+            var node = host(host).node(group).orElseThrow();
+            node.await().applied(3, TIMEOUT).join();
+            node.trigger().snapshot().join();
+        }
+
+        host(2).move(group, id(3), id(4)).join();
+        Polling.until(
+                "the deletion",
+                () ->
+                        host(3).groups().isEmpty()
+                                && !Files.exists(directory.resolve("3/snapshots/7")));
+        host(2).move(group, id(1), id(3)).join();
+
+        assertThat(increment(3, group)).isEqualTo(2);
+        var member = host(3).node(group).orElseThrow().state().member();
+        assertThat(member).isEqualTo(id(1_000_003));
+        assertThat(RaftHost.hostOf(member)).isEqualTo(id(3));
+    }
+
+    @Test
+    void aSlowStateMachineSharesItsThreadWithOtherGroups() throws Exception {
+        var slow = new GroupId(-1);
+        var started = new CountDownLatch(1);
+        var served = new CountDownLatch(1);
+        Runnable delay =
+                () -> {
+                    started.countDown();
+                    await(served, 10);
+                };
+        var host = openAlone(group -> group.equals(slow) ? new Counter(delay) : new Counter());
+        var slowNode = host.create(slow, Set.of(id(1))).get(30, SECONDS);
+        var other = host.create(new GroupId(0), Set.of(id(1))).get(30, SECONDS);
+        other.propose(ByteBuffer.allocate(1)).get(30, SECONDS);
+
+        var backlog = slowNode.proposeAll(Collections.nCopies(500, ByteBuffer.allocate(1)));
+        started.await();
+        var wasBehind =
+                other.propose(ByteBuffer.allocate(1))
+                        .thenApply(_ -> !backlog.getLast().isDone())
+                        .get(30, SECONDS);
+        served.countDown();
+
+        assertThat(wasBehind).isTrue();
+        assertThat(backlog.getLast().get(30, SECONDS).result()).isEqualTo(500);
+    }
+
+    /// The other group's read is queued from the only apply thread, so the order is certain.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFewSlowCommandsOrReadsEndTheTurnOfTheirGroup(boolean reads) throws Exception {
+        var steps = new AtomicInteger();
+        var queued = new CountDownLatch(1);
+        var stepsBeforeOther = new CompletableFuture<Integer>();
+        Supplier<Integer> step =
+                () -> {
+                    await(queued, 30_000);
+                    var other = host(1).node(new GroupId(2)).orElseThrow();
+                    var _ =
+                            other.read(
+                                    Consistency.LOCAL,
+                                    () -> stepsBeforeOther.complete(steps.get()));
+                    await(new CountDownLatch(1), 15);
+                    return steps.incrementAndGet();
+                };
+        var host =
+                openAlone(_ ->
+                        new Counter(() -> {
+                            var _ = step.get();
+                        }));
+        var slow = host.create(new GroupId(1), Set.of(id(1))).get(30, SECONDS);
+        host.create(new GroupId(2), Set.of(id(1))).get(30, SECONDS);
+
+        List<? extends CompletableFuture<?>> backlog =
+                reads
+                        ? Stream.generate(() -> slow.read(Consistency.LINEARIZABLE, step))
+                                .limit(12)
+                                .toList()
+                        : slow.proposeAll(Collections.nCopies(12, ByteBuffer.allocate(1)));
+        queued.countDown();
+
+        assertThat(stepsBeforeOther.get(30, SECONDS)).isLessThan(6);
+        for (var request : backlog) {
+            request.get(30, SECONDS);
+        }
+    }
+
+    @Test
+    void commandsThatWaitForTheStateMachineCountTowardsTheMemoryBudget() throws Exception {
+        var released = new CountDownLatch(1);
+        var host = openAlone(_ -> new Counter(() -> await(released, 30_000)));
+        var node = host.create(new GroupId(1), Set.of(id(1))).get(30, SECONDS);
+
+        var _ = node.propose(ByteBuffer.allocate(100_000));
+        Polling.until(
+                "quiescence",
+                () -> node.state().commitIndex() == 3 && host.status().quiescent() == 1);
+        var used = host.status().memoryBytes();
+        released.countDown();
+
+        assertThat(used).isGreaterThan(100_000);
+        Polling.until("an unused budget", () -> host.status().memoryBytes() == 0);
+    }
+
+    @Test
+    void anErrorFromOpeningOrClosingAStateMachineAffectsOnlyItsReplica() throws Exception {
+        createAlone(2);
+        var broken = new GroupId(1);
+        var host =
+                openAlone(
+                        new StateMachines<>() {
+                            @Override
+                            public Counter open(GroupId group) {
+                                if (group.equals(broken)) {
+                                    throw new UnsatisfiedLinkError("no native library");
+                                }
+                                return new Counter();
+                            }
+
+                            @Override
+                            public void close(GroupId group, StateMachine<Long> machine) {
+                                throw new UnsatisfiedLinkError("no native library");
+                            }
+                        });
+
+        assertThat(host.start(broken))
+                .failsWithin(TIMEOUT)
+                .withThrowableThat()
+                .withMessageContaining("no native library");
+        assertThat(increment(1, new GroupId(2))).isEqualTo(2);
+        host.close();
+        assertThat(host.termination()).isCompleted();
+    }
+
+    @Test
+    void aStateMachineThatFailsAtStartupIsNotClosedWhileAnotherIsOpened() throws Exception {
+        createAlone(2);
+        var closed = new CountDownLatch(1);
+        var hasOverlapped = new AtomicBoolean();
+
+        openAlone(
+                new StateMachines<>() {
+                    @Override
+                    public Counter open(GroupId group) {
+                        if (group.value() == 2) {
+                            await(closed, 1_000);
+                            hasOverlapped.set(closed.getCount() == 0);
+                        }
+                        return new Counter(() -> {
+                            throw new IllegalStateException("cannot replay the log");
+                        });
+                    }
+
+                    @Override
+                    public void close(GroupId group, StateMachine<Long> machine) {
+                        closed.countDown();
+                    }
+                });
+
+        assertThat(hasOverlapped).isFalse();
+        assertThat(closed.await(30, SECONDS)).isTrue();
+    }
+
+    @Test
+    void aCallbackMayCloseAHostThatIsClosing() throws Exception {
+        var host = openAlone(_ -> new Counter());
+        var node = host.create(new GroupId(1), Set.of(id(1))).get(30, SECONDS);
+        var _ = node.termination().whenComplete((_, _) -> host.close());
+        hosts.clear();
+
+        Thread.startVirtualThread(host::close);
+
+        assertThat(host.termination()).succeedsWithin(TIMEOUT);
+    }
+
+    /// Leaves groups with one command each on disk.
+    private void createAlone(int groups) throws Exception {
+        try (var host = openAlone(_ -> new Counter())) {
+            for (var group = 1; group <= groups; group++) {
+                host.create(new GroupId(group), Set.of(id(1))).get(30, SECONDS);
+            }
+            incrementAll(1);
+        }
+    }
+
+    /// With a single apply thread.
+    private RaftHost<Long> openAlone(StateMachines<Long> machines) throws IOException {
+        var builder = RaftHost.of(machines).id(1).hosts(addresses).timing(TIMING);
+        hosts.put(1, builder.applyThreads(1).dataDirectory(directory).open());
+        return host(1);
+    }
+
+    private static void await(CountDownLatch latch, long millis) {
+        try {
+            var _ = latch.await(millis, MILLISECONDS);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private void open(int... ids) throws IOException {
+        for (var id : ids) {
+            hosts.put(
+                    id,
+                    RaftHost.<Long>of(_ -> new Counter())
+                            .id(id)
+                            .hosts(addresses)
+                            .timing(TIMING)
+                            .options(ProtocolOptions.DEFAULT.withRetention(0, 0))
+                            .dataDirectory(directory.resolve(Integer.toString(id)))
+                            .open());
+        }
+    }
+
+    private RaftHost<Long> host(int id) {
+        return requireNonNull(hosts.get(id));
+    }
+
+    private static MemberId id(long value) {
+        return MemberId.of(value);
+    }
+
+    private List<Long> incrementAll(int host) {
+        var counts = new ArrayList<Long>();
+        for (var group : host(host).groups()) {
+            counts.add(increment(host, group));
+        }
+        return counts;
+    }
+
+    private long increment(int host, GroupId group) {
+        Polling.until("the replica", () -> host(host).node(group).isPresent());
+        var node = host(host).node(group).orElseThrow();
+        return incrementAt(node).join().result();
+    }
+
+    /// A command may have been on its way to a leader that has stopped. It was then not applied.
+    private static CompletableFuture<Applied<Long>> incrementAt(Node<Long> node) {
+        return node.propose(ByteBuffer.allocate(1))
+                .exceptionallyCompose(failure ->
+                        failure instanceof RaftException.Superseded
+                                ? incrementAt(node)
+                                : CompletableFuture.failedFuture(failure));
+    }
+}
