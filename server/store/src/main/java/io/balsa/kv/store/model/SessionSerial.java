@@ -1,5 +1,7 @@
 package io.balsa.kv.store.model;
 
+import io.balsa.raft.node.session.SessionTable;
+
 /// Makes a command idempotent, so that it is safe to retry.
 ///
 /// A client picks a session name (random bytes are fine) and numbers its commands. Several may be
@@ -30,7 +32,8 @@ package io.balsa.kv.store.model;
 /// @param seenRevision a revision that the store had reached before the first copy of the command
 ///   was sent, or 0
 public record SessionSerial(
-        Bytes session, long serial, boolean opens, long acknowledgedBelow, long seenRevision) {
+        Bytes session, long serial, boolean opens, long acknowledgedBelow, long seenRevision)
+        implements SessionTable.Request<Bytes> {
     /// Part of the format: must never differ between members.
     public static final int SESSION_BYTES_MAX = 64;
 

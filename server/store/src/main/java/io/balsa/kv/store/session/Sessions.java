@@ -7,7 +7,10 @@ import io.balsa.kv.store.model.Outcome;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.model.SessionSerial;
+import io.balsa.kv.store.model.StateHash;
 import io.balsa.kv.store.mvcc.StateChecksum;
+import io.balsa.raft.node.session.SessionState;
+import io.balsa.raft.node.session.SessionTable;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,22 +34,12 @@ import java.util.function.ToLongFunction;
 /// Eviction depends only on the order of the log.
 public final class Sessions {
     private final SessionLimits limits;
-    private final SortedMap<String, OwnerSessions> owners = new TreeMap<>();
+    private final SortedMap<String, SessionTable<Bytes, Outcome>> owners = new TreeMap<>();
 
     /// In this order, because the eviction of a session frees bytes and may add a tombstone.
     private final List<Pool> pools;
 
     private long digest;
-
-    /// A point-in-time copy of an owner's sessions.
-    ///
-    /// @param tombstones from oldest to newest
-    /// @param sessions from least to most recently used
-    public record Frozen(
-            String owner,
-            SessionState.Evicted evicted,
-            List<Bytes> tombstones,
-            List<SessionState.Frozen> sessions) {}
 
     public Sessions(SessionLimits limits) {
         this.limits = limits;
@@ -54,12 +47,10 @@ public final class Sessions {
         var bytes = limits.outcomeBytesMax();
         this.pools =
                 List.of(
-                        new Pool(count, OwnerSessions::sessionCount, OwnerSessions::evictSession),
-                        new Pool(bytes, OwnerSessions::outcomeBytes, OwnerSessions::evictOutcome),
+                        new Pool(count, SessionTable::sessionCount, SessionTable::evictSession),
+                        new Pool(bytes, SessionTable::outcomeBytes, SessionTable::evictOutcome),
                         new Pool(
-                                count,
-                                OwnerSessions::tombstoneCount,
-                                OwnerSessions::evictTombstone));
+                                count, SessionTable::tombstoneCount, SessionTable::evictTombstone));
     }
 
     /// The outcome of an earlier copy of a command, or null. A retry counts as a use of its
@@ -76,7 +67,15 @@ public final class Sessions {
     /// Why a command that has no outcome must not be applied, or null.
     public @Nullable Problem problem(String owner, SessionSerial serial, boolean isWrite) {
         var invalid = CommandRules.problem(serial);
-        return invalid == null ? sessionsOf(owner).problem(serial, isWrite) : invalid;
+        if (invalid != null) {
+            return invalid;
+        }
+        return switch (sessionsOf(owner).refusal(serial, isWrite)) {
+            case null -> null;
+            case SESSION_UNKNOWN -> Problem.SESSION_UNKNOWN;
+            case SERIAL_FORGOTTEN -> Problem.SERIAL_FORGOTTEN;
+            case SESSION_NEEDS_REVISION -> Problem.SESSION_NEEDS_REVISION;
+        };
     }
 
     /// Whether a command would be applied. Changes nothing.
@@ -87,7 +86,7 @@ public final class Sessions {
         }
         var own = sessionsOf(owner);
         var isWrite = !command.operation().isReadOnly();
-        return own.outcome(serial) == null && own.problem(serial, isWrite) == null;
+        return own.outcome(serial) == null && own.refusal(serial, isWrite) == null;
     }
 
     /// Stores the outcome of a command that has been applied.
@@ -96,18 +95,7 @@ public final class Sessions {
     public void remember(
             String owner, SessionSerial serial, boolean isWrite, Outcome outcome, long revision) {
         var own = sessionsOf(owner);
-        change(
-                own,
-                () -> {
-                    var session = own.use(serial);
-                    if (isWrite) {
-                        own.recordWrite(session, serial, revision);
-                    }
-                    own.remember(session, serial.serial(), outcome);
-                    if (session.outcomes.size() > limits.outcomesMax()) {
-                        own.forgetBelow(session, session.outcomes.firstKey() + 1);
-                    }
-                });
+        change(own, () -> own.remember(serial, isWrite, outcome, revision, limits.outcomesMax()));
         for (var pool : pools) {
             while (pool.total > pool.limit) {
                 var largest = pool.holders.last();
@@ -116,26 +104,26 @@ public final class Sessions {
         }
     }
 
-    private OwnerSessions sessionsOf(String owner) {
+    private SessionTable<Bytes, Outcome> sessionsOf(String owner) {
         var known = owners.get(owner);
-        return known == null ? new OwnerSessions(owner) : known;
+        return known == null ? new SessionTable<>(owner, new Measure(owner)) : known;
     }
 
     /// Changes the sessions of an owner, and keeps the totals and rankings up to date.
-    private void change(OwnerSessions own, Runnable change) {
+    private void change(SessionTable<Bytes, Outcome> own, Runnable change) {
         remove(own);
         change.run();
         add(own);
     }
 
-    private void add(OwnerSessions own) {
-        owners.put(own.owner, own);
+    private void add(SessionTable<Bytes, Outcome> own) {
+        owners.put(own.owner(), own);
         digest += own.digest();
         pools.forEach(pool -> pool.add(own));
     }
 
-    private void remove(OwnerSessions own) {
-        if (owners.remove(own.owner) != null) {
+    private void remove(SessionTable<Bytes, Outcome> own) {
+        if (owners.remove(own.owner()) != null) {
             digest -= own.digest();
             pools.forEach(pool -> pool.remove(own));
         }
@@ -145,20 +133,20 @@ public final class Sessions {
     /// their outcomes.
     public void retainUsers(Predicate<String> exists) {
         owners.values().stream()
-                .filter(own -> !own.owner.isEmpty() && !exists.test(own.owner))
+                .filter(own -> !own.owner().isEmpty() && !exists.test(own.owner()))
                 .toList()
                 .forEach(this::remove);
     }
 
     /// The sessions of all owners, ordered by name.
-    public List<Frozen> freeze() {
-        return owners.values().stream().map(OwnerSessions::freeze).toList();
+    public List<SessionTable.Frozen<Bytes, Outcome>> freeze() {
+        return owners.values().stream().map(SessionTable::freeze).toList();
     }
 
     /// Replaces all sessions with `frozen`.
-    public void restore(List<Frozen> frozen) {
+    public void restore(List<SessionTable.Frozen<Bytes, Outcome>> frozen) {
         List.copyOf(owners.values()).forEach(this::remove);
-        frozen.forEach(each -> add(new OwnerSessions(each)));
+        frozen.forEach(each -> add(new SessionTable<>(each, new Measure(each.owner()))));
     }
 
     /// A digest of the stored outcomes. O(1).
@@ -178,7 +166,7 @@ public final class Sessions {
         }
     }
 
-    private static void digest(StateChecksum digest, SessionState.Frozen session) {
+    private static void digest(StateChecksum digest, SessionState.Frozen<Bytes, Outcome> session) {
         digest.bytes(session.name());
         digest(digest, session.beforeOpening());
         digest.number(session.writes().lastRevision());
@@ -193,28 +181,48 @@ public final class Sessions {
         digest.number(evicted.hasLostTombstones() ? 1 : 0);
     }
 
+    private record Measure(Bytes owner) implements SessionTable.Measure<Bytes, Outcome> {
+        Measure(String owner) {
+            this(Bytes.of(owner));
+        }
+
+        @Override
+        public long bytes(Outcome outcome) {
+            return outcome.heapBytes();
+        }
+
+        @Override
+        public long hash(Bytes session, long serial, Outcome outcome) {
+            return StateHash.mix(
+                    StateHash.of(owner, StateHash.of(session, serial)), outcome.digest());
+        }
+    }
+
     /// A resource shared by all owners, with the owners ranked by how much of it they hold.
     private static final class Pool {
         final long limit;
-        final Consumer<OwnerSessions> eviction;
-        final NavigableSet<OwnerSessions> holders;
+        final Consumer<SessionTable<Bytes, Outcome>> eviction;
+        final NavigableSet<SessionTable<Bytes, Outcome>> holders;
         long total;
-        private final ToLongFunction<OwnerSessions> held;
+        private final ToLongFunction<SessionTable<Bytes, Outcome>> held;
 
-        Pool(long limit, ToLongFunction<OwnerSessions> held, Consumer<OwnerSessions> eviction) {
+        Pool(
+                long limit,
+                ToLongFunction<SessionTable<Bytes, Outcome>> held,
+                Consumer<SessionTable<Bytes, Outcome>> eviction) {
             this.limit = limit;
             this.held = held;
             this.eviction = eviction;
             this.holders =
-                    new TreeSet<>(Comparator.comparingLong(held).thenComparing(own -> own.owner));
+                    new TreeSet<>(Comparator.comparingLong(held).thenComparing(own -> own.owner()));
         }
 
-        void add(OwnerSessions own) {
+        void add(SessionTable<Bytes, Outcome> own) {
             holders.add(own);
             total += held.applyAsLong(own);
         }
 
-        void remove(OwnerSessions own) {
+        void remove(SessionTable<Bytes, Outcome> own) {
             holders.remove(own);
             total -= held.applyAsLong(own);
         }

@@ -6,11 +6,12 @@ import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.LostChanges;
 import io.balsa.kv.store.model.MemberAttributes;
+import io.balsa.kv.store.model.Outcome;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.mvcc.HistorySize;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
-import io.balsa.kv.store.session.Sessions;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.session.SessionTable;
 
 import java.util.List;
 import java.util.SortedMap;
@@ -28,7 +29,7 @@ public record StateHeader(
         RevisionTimes times,
         SortedMap<MemberId, Quota> quotas,
         SortedMap<MemberId, MemberAttributes> members,
-        List<Sessions.Frozen> sessions,
+        List<SessionTable.Frozen<Bytes, Outcome>> sessions,
         List<Lease> leases,
         AuthState auth,
         LostChanges lost) {}

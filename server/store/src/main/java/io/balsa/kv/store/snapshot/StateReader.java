@@ -15,9 +15,9 @@ import io.balsa.kv.store.model.VersionFormat;
 import io.balsa.kv.store.mvcc.HistorySize;
 import io.balsa.kv.store.mvcc.KeyVersion;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
-import io.balsa.kv.store.session.SessionState;
-import io.balsa.kv.store.session.Sessions;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.session.SessionState;
+import io.balsa.raft.node.session.SessionTable;
 
 import org.jspecify.annotations.Nullable;
 
@@ -204,8 +204,8 @@ final class StateReader {
         return clusterVersion;
     }
 
-    private List<Sessions.Frozen> sessions() throws IOException {
-        var owners = new ArrayList<Sessions.Frozen>();
+    private List<SessionTable.Frozen<Bytes, Outcome>> sessions() throws IOException {
+        var owners = new ArrayList<SessionTable.Frozen<Bytes, Outcome>>();
         for (var left = in.readCount(); left > 0; left--) {
             var owner = in.readBytes().text();
             var evicted = evicted();
@@ -213,16 +213,16 @@ final class StateReader {
             for (var more = in.readCount(); more > 0; more--) {
                 tombstones.add(in.readBytes());
             }
-            var sessions = new ArrayList<SessionState.Frozen>();
+            var sessions = new ArrayList<SessionState.Frozen<Bytes, Outcome>>();
             for (var more = in.readCount(); more > 0; more--) {
                 sessions.add(session());
             }
-            owners.add(new Sessions.Frozen(owner, evicted, tombstones, sessions));
+            owners.add(new SessionTable.Frozen<>(owner, evicted, tombstones, sessions));
         }
         return owners;
     }
 
-    private SessionState.Frozen session() throws IOException {
+    private SessionState.Frozen<Bytes, Outcome> session() throws IOException {
         var name = in.readBytes();
         var evicted = evicted();
         var writes = new SessionState.Writes(in.readLong(), in.readBoolean());
@@ -231,7 +231,7 @@ final class StateReader {
         for (var left = in.readCount(); left > 0; left--) {
             outcomes.put(in.readLong(), outcome());
         }
-        return new SessionState.Frozen(name, evicted, writes, floor, outcomes);
+        return new SessionState.Frozen<>(name, evicted, writes, floor, outcomes);
     }
 
     private SessionState.Evicted evicted() throws IOException {

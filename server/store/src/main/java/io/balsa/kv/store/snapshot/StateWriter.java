@@ -7,9 +7,9 @@ import io.balsa.kv.store.model.Outcome;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.VersionFormat;
 import io.balsa.kv.store.mvcc.KeyVersion;
-import io.balsa.kv.store.session.SessionState;
-import io.balsa.kv.store.session.Sessions;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.session.SessionState;
+import io.balsa.raft.node.session.SessionTable;
 
 import org.jspecify.annotations.Nullable;
 
@@ -213,7 +213,8 @@ final class StateWriter {
         }
     }
 
-    private static void write(DataOutputStream data, Sessions.Frozen owner) throws IOException {
+    private static void write(DataOutputStream data, SessionTable.Frozen<Bytes, Outcome> owner)
+            throws IOException {
         write(data, Bytes.of(owner.owner()));
         write(data, owner.evicted());
         data.writeInt(owner.tombstones().size());
@@ -232,7 +233,7 @@ final class StateWriter {
         data.writeBoolean(evicted.hasLostTombstones());
     }
 
-    private static void write(DataOutputStream data, SessionState.Frozen session)
+    private static void write(DataOutputStream data, SessionState.Frozen<Bytes, Outcome> session)
             throws IOException {
         write(data, session.name());
         write(data, session.beforeOpening());

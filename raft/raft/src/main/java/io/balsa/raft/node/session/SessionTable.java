@@ -1,0 +1,223 @@
+package io.balsa.raft.node.session;
+
+import io.balsa.raft.node.session.SessionState.Evicted;
+import io.balsa.raft.node.session.SessionState.Writes;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+
+/// Client sessions with the outcomes of their commands, and the tombstones of evicted sessions
+/// (Raft thesis §6.3). Part of a state machine, so not thread-safe.
+///
+/// Of all copies of a command, at most one is applied, whatever has been evicted: see [Request].
+/// When to evict is the caller's decision, which must be the same on all members.
+///
+/// @param <K> the name of a session
+/// @param <V> an outcome
+public final class SessionTable<K, V> {
+    private final String owner;
+    private final Measure<K, V> measure;
+
+    // These three are ordered from the least to the most recently used.
+    private final SequencedMap<K, SessionState<K, V>> sessions = new LinkedHashMap<>();
+    private final SequencedSet<SessionState<K, V>> withOutcomes = new LinkedHashSet<>();
+    private final SequencedSet<K> tombstones = new LinkedHashSet<>();
+
+    private Evicted evicted = Evicted.NOTHING;
+    private long outcomeBytes;
+    private long digest;
+
+    /// The session of a command, and its place in it.
+    public interface Request<K> {
+        K session();
+
+        /// The command's sequence number in its session.
+        long serial();
+
+        /// Whether to create the session if it is unknown.
+        boolean opens();
+
+        /// The outcomes of lower serials may be discarded.
+        long acknowledgedBelow();
+
+        /// A revision that the state had reached before the first copy was sent. It proves that the
+        /// session is not an evicted one. With 0, the session leaves a tombstone instead.
+        long seenRevision();
+    }
+
+    /// The cost and the digest of an outcome, which must be the same on all members.
+    public interface Measure<K, V> {
+        long bytes(V outcome);
+
+        long hash(K session, long serial, V outcome);
+    }
+
+    /// Why a command is not applied. An earlier copy may have been.
+    public enum Refusal {
+        SESSION_UNKNOWN,
+        SERIAL_FORGOTTEN,
+        SESSION_NEEDS_REVISION
+    }
+
+    /// A point-in-time copy of a table.
+    ///
+    /// @param tombstones from oldest to newest
+    /// @param sessions from least to most recently used
+    public record Frozen<K, V>(
+            String owner,
+            Evicted evicted,
+            List<K> tombstones,
+            List<SessionState.Frozen<K, V>> sessions) {}
+
+    /// @param owner names the table among several
+    public SessionTable(String owner, Measure<K, V> measure) {
+        this.owner = owner;
+        this.measure = measure;
+    }
+
+    public SessionTable(Frozen<K, V> frozen, Measure<K, V> measure) {
+        this(frozen.owner(), measure);
+
+        evicted = frozen.evicted();
+        tombstones.addAll(frozen.tombstones());
+        for (var each : frozen.sessions()) {
+            var session = new SessionState<K, V>(each.name(), each.beforeOpening());
+            session.writes = each.writes();
+            session.floor = each.floor();
+            sessions.put(session.name, session);
+            each.outcomes().forEach((serial, outcome) -> remember(session, serial, outcome));
+        }
+    }
+
+    public Frozen<K, V> freeze() {
+        var frozen = sessions.values().stream().map(SessionState::freeze).toList();
+        return new Frozen<>(owner, evicted, List.copyOf(tombstones), frozen);
+    }
+
+    public String owner() {
+        return owner;
+    }
+
+    public long sessionCount() {
+        return sessions.size();
+    }
+
+    public long tombstoneCount() {
+        return tombstones.size();
+    }
+
+    public long outcomeBytes() {
+        return outcomeBytes;
+    }
+
+    public long digest() {
+        return digest;
+    }
+
+    /// The stored outcome to a command, or null.
+    public @Nullable V outcome(Request<K> serial) {
+        var session = sessions.get(serial.session());
+        return session == null ? null : session.outcomes.get(serial.serial());
+    }
+
+    /// Why a command without a stored outcome must not be applied, or null.
+    public @Nullable Refusal refusal(Request<K> serial, boolean isWrite) {
+        var session = sessions.get(serial.session());
+        if (session == null && (!serial.opens() || tombstones.contains(serial.session()))) {
+            return Refusal.SESSION_UNKNOWN;
+        }
+        if (session != null && serial.serial() < session.floor) {
+            return Refusal.SERIAL_FORGOTTEN;
+        }
+        if (!isWrite) {
+            return null;
+        }
+        var before = session == null ? evicted : session.beforeOpening;
+        if (serial.seenRevision() == 0) {
+            return before.hasLostTombstones() ? Refusal.SESSION_NEEDS_REVISION : null;
+        }
+        return serial.seenRevision() < before.revision() ? Refusal.SESSION_UNKNOWN : null;
+    }
+
+    /// Opens a session or marks it most recently used, and discards the outcomes that its client
+    /// has acknowledged.
+    private SessionState<K, V> open(Request<K> serial) {
+        var session =
+                sessions.computeIfAbsent(
+                        serial.session(), name -> new SessionState<K, V>(name, evicted));
+        sessions.putLast(session.name, session);
+        forgetBelow(session, Math.min(serial.acknowledgedBelow(), serial.serial()));
+        if (!session.outcomes.isEmpty()) {
+            withOutcomes.addLast(session);
+        }
+        return session;
+    }
+
+    /// A retry counts as a use of its session.
+    public void use(Request<K> serial) {
+        open(serial);
+    }
+
+    /// Stores the outcome of a command that has been applied.
+    ///
+    /// @param revision that of the state after the command
+    /// @param outcomesMax how many a session keeps
+    public void remember(
+            Request<K> serial, boolean isWrite, V outcome, long revision, int outcomesMax) {
+        var session = open(serial);
+        if (isWrite) {
+            var needsTombstone = session.writes.needsTombstone() || serial.seenRevision() == 0;
+            session.writes = new Writes(revision, needsTombstone);
+        }
+        remember(session, serial.serial(), outcome);
+        if (session.outcomes.size() > outcomesMax) {
+            forgetBelow(session, session.outcomes.firstKey() + 1);
+        }
+    }
+
+    private void remember(SessionState<K, V> session, long serial, V outcome) {
+        session.outcomes.put(serial, outcome);
+        withOutcomes.addLast(session);
+        outcomeBytes += measure.bytes(outcome);
+        digest += measure.hash(session.name, serial, outcome);
+    }
+
+    /// Raises the floor of a session.
+    private void forgetBelow(SessionState<K, V> session, long serial) {
+        session.floor = Math.max(session.floor, serial);
+        while (!session.outcomes.isEmpty() && session.outcomes.firstKey() < session.floor) {
+            var forgotten = session.outcomes.pollFirstEntry();
+            outcomeBytes -= measure.bytes(forgotten.getValue());
+            digest -= measure.hash(session.name, forgotten.getKey(), forgotten.getValue());
+        }
+        if (session.outcomes.isEmpty()) {
+            withOutcomes.remove(session);
+        }
+    }
+
+    /// Discards the oldest outcome of the least recently used session that has one.
+    public void evictOutcome() {
+        var session = withOutcomes.getFirst();
+        forgetBelow(session, session.outcomes.firstKey() + 1);
+    }
+
+    public void evictSession() {
+        var session = sessions.pollFirstEntry().getValue();
+        forgetBelow(session, Long.MAX_VALUE);
+        var revision = Math.max(evicted.revision(), session.writes.lastRevision());
+        evicted = new Evicted(revision, evicted.hasLostTombstones());
+        if (session.writes.needsTombstone()) {
+            tombstones.add(session.name);
+        }
+    }
+
+    public void evictTombstone() {
+        tombstones.removeFirst();
+        evicted = new Evicted(evicted.revision(), true);
+    }
+}
