@@ -43,6 +43,7 @@ final class CoreState {
     private RoleState roleState;
     private Switches switches = Switches.ON;
     private DiskState disk = DiskState.WRITABLE;
+    private Readiness readiness;
     private long heardAt = NEVER;
 
     CoreState(
@@ -58,6 +59,7 @@ final class CoreState {
         roleState = FollowerState.unstarted();
         freshNumber = random.nextLong() >>> 8;
         ownLogTrust = new OwnLogTrust(this);
+        readiness = new Readiness(config.options().priority(), true, true);
     }
 
     RaftConfig config() {
@@ -158,6 +160,20 @@ final class CoreState {
 
     void set(Switches switches) {
         this.switches = switches;
+        readiness = new Readiness(readiness.priority(), applies(), switches.promote());
+    }
+
+    Readiness readiness() {
+        return readiness;
+    }
+
+    /// Whether this member's state machine keeps up.
+    boolean applies() {
+        return readiness.applies();
+    }
+
+    void setApplies(boolean applies) {
+        readiness = new Readiness(readiness.priority(), applies, switches.promote());
     }
 
     DiskState disk() {

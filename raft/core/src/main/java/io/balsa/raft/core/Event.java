@@ -64,7 +64,7 @@ public sealed interface Event {
     /// or [Effect.RejectTransfer].
     ///
     /// @param transfer identifies this request in effects
-    /// @param to the next leader, or null for the voter with the longest log
+    /// @param to the next leader, or null for the best healthy voter
     record TransferRequested(long transfer, @Nullable MemberId to) implements Event {}
 
     /// A request to campaign now. Has no effect on a leader or on an ineligible member. With lease
@@ -88,6 +88,11 @@ public sealed interface Event {
 
     /// This member's disk stopped accepting writes, or accepts them again.
     record DiskChanged(DiskState disk) implements Event {}
+
+    /// This member's state machine has stopped keeping up, or does so again. A member that does not
+    /// apply still replicates and votes. It is not promoted, gets no leadership, and hands over its
+    /// own if a healthy voter exists.
+    record ApplyChanged(boolean applies) implements Event {}
 
     /// Enables or disables automatic elections, heartbeats and promotions.
     record SwitchesSet(Switches switches) implements Event {}
@@ -119,4 +124,10 @@ public sealed interface Event {
     ///
     /// @param change identifies this request in effects
     record VouchedFor(long change) implements Event {}
+
+    /// An operator declares all other members lost. This one becomes the only voter, with its whole
+    /// log. The outcome is [Effect.RevertNoted].
+    ///
+    /// @param change identifies this request in effects
+    record RecoveryForced(long change) implements Event {}
 }

@@ -49,7 +49,7 @@ final class FollowerReplication {
                                 entries.lastIndex(),
                                 message.stamp(),
                                 state.unprovenId(),
-                                !state.switches().promote()));
+                                state.readiness()));
     }
 
     /// Committed entries agree with every leader's log (§5.4), so they need no comparison.
@@ -77,7 +77,7 @@ final class FollowerReplication {
                                 message.stamp(),
                                 state.unprovenId(),
                                 state.disk(),
-                                !state.switches().promote()));
+                                state.readiness()));
     }
 
     void onCommitNotice(MemberId leader, Message.CommitNotice message) {

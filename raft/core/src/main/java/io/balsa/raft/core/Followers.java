@@ -126,7 +126,7 @@ final class Followers {
     boolean canWrite() {
         var writing = new TreeSet<MemberId>();
         progress.forEach((member, follower) -> {
-            if (isHealthy(member) && !follower.isUnproven()) {
+            if (isWriting(member) && !follower.isUnproven()) {
                 writing.add(member);
             }
         });
@@ -228,13 +228,23 @@ final class Followers {
         return follower == null ? state.ballot().unproven() : follower.isUnproven();
     }
 
-    /// Whether `member` could lead: it is responsive, and its disk accepts writes.
-    boolean isHealthy(MemberId member) {
+    /// Whether `member` is responsive, and its disk accepts writes.
+    boolean isWriting(MemberId member) {
         var follower = progress.get(member);
         return follower != null && isRecentlyActive(member) && follower.canWrite();
     }
 
-    /// Whether a majority can rely on `member`: it is responsive and proven, and can append.
+    /// Whether `member` could lead or be promoted: it writes, and its state machine keeps up.
+    boolean isHealthy(MemberId member) {
+        return isWriting(member) && readiness(member).applies();
+    }
+
+    Readiness readiness(MemberId member) {
+        var follower = progress.get(member);
+        return follower == null ? Readiness.DEFAULT : follower.readiness();
+    }
+
+    /// Whether a majority can rely on `member`: it is healthy and proven, and can append.
     boolean counts(MemberId member) {
         var follower = progress.get(member);
         return follower != null

@@ -27,6 +27,7 @@ final class LeadershipTransfer {
 
     private long giveUpAt = NEVER;
     private long timeoutNowAt;
+    private long nextAttemptAt = Long.MIN_VALUE;
     private boolean hasSentTimeoutNow;
     private boolean isRetiring;
     private boolean holdsProposals;
@@ -86,15 +87,22 @@ final class LeadershipTransfer {
         }
     }
 
-    /// The responsive voter with the longest log; null if there is none.
+    /// The healthy voter with the highest priority among those that keep up, and then with the
+    /// longest log; null if there is no other voter.
     private @Nullable MemberId mostUpToDate() {
         return state.membership().voterSets().getLast().stream()
                 .filter(voter -> followers.of(voter) != null)
                 .max(
                         comparing(followers::isHealthy)
+                                .thenComparing(followers::isWriting)
+                                .thenComparingInt(this::priorityIfCaughtUp)
                                 .thenComparingLong(this::matched)
                                 .thenComparing(reverseOrder()))
                 .orElse(null);
+    }
+
+    private int priorityIfCaughtUp(MemberId member) {
+        return isNearlyCaughtUp(member) ? followers.readiness(member).priority() : 0;
     }
 
     private long matched(MemberId member) {
@@ -134,6 +142,7 @@ final class LeadershipTransfer {
     /// Aborts the transfer if it has timed out or is no longer possible.
     void passTime() {
         transferIfUnwritable();
+        transferIfNotApplying();
         if (to == null || isRetiring || isTransferringForDisk) {
             return;
         }
@@ -170,6 +179,19 @@ final class LeadershipTransfer {
         }
     }
 
+    /// Callers on a leader that does not apply get no results. It stays if no other voter is
+    /// healthy, because a command that stalls one state machine often stalls all.
+    private void transferIfNotApplying() {
+        if (state.applies() || to != null || isRetiring || state.now() < nextAttemptAt) {
+            return;
+        }
+        var next = mostUpToDate();
+        if (next != null && isNearlyCaughtUp(next)) {
+            nextAttemptAt = state.now() + 2 * state.timing().electionMaxNanos();
+            begin(next);
+        }
+    }
+
     private void giveUp(ChangeRejection reason) {
         if (transfer != null) {
             reject(transfer, reason);
@@ -191,17 +213,21 @@ final class LeadershipTransfer {
             to = mostUpToDate();
         }
         holdsProposals |= to != null && isNearlyCaughtUp(to);
-        if (to != null && state.now() >= timeoutNowAt && matched(to) == state.log().lastIndex()) {
+        if (to != null && state.now() >= timeoutNowAt && canTakeOver(to)) {
             state.outbox().send(to, new Message.TimeoutNow(term));
             timeoutNowAt = state.now() + state.timing().heartbeatNanos();
             hasSentTimeoutNow = true;
         }
     }
 
+    /// A leader that has to go accepts a successor that does not apply.
+    private boolean canTakeOver(MemberId member) {
+        return matched(member) == state.log().lastIndex()
+                && (followers.readiness(member).applies() || isRetiring || isTransferringForDisk);
+    }
+
     long deadline() {
-        return to != null && matched(to) == state.log().lastIndex()
-                ? Math.min(giveUpAt, timeoutNowAt)
-                : giveUpAt;
+        return to != null && canTakeOver(to) ? Math.min(giveUpAt, timeoutNowAt) : giveUpAt;
     }
 
     /// This member steps down: reports the outcome of the transfer.

@@ -73,8 +73,8 @@ final class LearnerCatchUp {
         return lagging;
     }
 
-    /// Whether a learner is nearly caught up, responsive and writable. It must also know what was
-    /// committed when this term began, because its votes do not count before that.
+    /// Whether a learner is nearly caught up, and healthy. It must also know what was committed
+    /// when this term began, because its votes do not count before that.
     boolean isReady(MemberId learner) {
         var follower = leaderState.followers().of(learner);
         var lag = state.config().options().promotionLagEntriesMax();
@@ -91,16 +91,13 @@ final class LearnerCatchUp {
     /// regularly: it notices an interruption only while that lasts.
     SortedSet<MemberId> stable(SortedSet<MemberId> promotable) {
         var ready = new TreeSet<>(promotable);
-        ready.removeIf(learner -> !isReady(learner) || declinesPromotion(learner));
+        ready.removeIf(learner ->
+                !isReady(learner)
+                        || !leaderState.followers().readiness(learner).acceptsPromotion());
         readySince.keySet().retainAll(ready);
         var since = state.now() - state.config().options().promotionDelayNanos();
         ready.removeIf(learner -> readySince.computeIfAbsent(learner, _ -> state.now()) > since);
         return ready;
-    }
-
-    private boolean declinesPromotion(MemberId learner) {
-        var follower = leaderState.followers().of(learner);
-        return follower != null && follower.declinesPromotion();
     }
 
     /// Whether the change has waited too long. The time does not run while learners catch up.

@@ -108,17 +108,17 @@ public sealed interface Message {
         /// receives [Proven] with this id.
         long unprovenId();
 
-        /// Whether the follower has switched off its automatic promotion ([Switches#promote]).
-        boolean declinesPromotion();
+        /// Whether the follower is fit to lead and to be promoted.
+        Readiness readiness();
     }
 
     /// The successful response to [AppendEntries]: the follower has the leader's log on disk up to
     /// `matched`.
-    record Appended(long term, long matched, long stamp, long unprovenId, boolean declinesPromotion)
+    record Appended(long term, long matched, long stamp, long unprovenId, Readiness readiness)
             implements Acknowledgement {
-        /// The response of a follower that may be promoted.
+        /// The response of a follower with the default readiness.
         public Appended(long term, long matched, long stamp, long unprovenId) {
-            this(term, matched, stamp, unprovenId, false);
+            this(term, matched, stamp, unprovenId, Readiness.DEFAULT);
         }
 
         /// The response of a proven follower.
@@ -134,7 +134,7 @@ public sealed interface Message {
                             matched,
                             stamp,
                             unprovenId == NO_UNPROVEN_ID ? "" : ", unproven",
-                            declinesPromotion ? ", declines promotion" : "");
+                            readiness.suffix());
         }
     }
 
@@ -182,12 +182,12 @@ public sealed interface Message {
             long stamp,
             long unprovenId,
             DiskState disk,
-            boolean declinesPromotion)
+            Readiness readiness)
             implements Acknowledgement {
-        /// The response of a follower that may be promoted.
+        /// The response of a follower with the default readiness.
         public HeartbeatResponse(
                 long term, long matched, long stamp, long unprovenId, DiskState disk) {
-            this(term, matched, stamp, unprovenId, disk, false);
+            this(term, matched, stamp, unprovenId, disk, Readiness.DEFAULT);
         }
 
         /// The response of a follower whose disk accepts writes.
@@ -209,7 +209,7 @@ public sealed interface Message {
                             stamp,
                             unprovenId == NO_UNPROVEN_ID ? "" : ", unproven",
                             disk == DiskState.WRITABLE ? "" : ", disk=" + disk,
-                            declinesPromotion ? ", declines promotion" : "");
+                            readiness.suffix());
         }
     }
 

@@ -55,7 +55,7 @@ final class Outbox {
                                 Math.max(a.matched(), b.matched()),
                                 Math.max(a.stamp(), b.stamp()),
                                 b.unprovenId(),
-                                b.declinesPromotion()));
+                                b.readiness()));
     }
 
     /// Drops acknowledgements for a leader of an earlier term, because the entries may have been

@@ -41,7 +41,7 @@ final class Progress {
     private long lostStamp = Message.NO_STAMP;
 
     private boolean isReadmitted;
-    private boolean declinesPromotion;
+    private Readiness readiness = Readiness.DEFAULT;
     private DiskState disk = DiskState.WRITABLE;
 
     Progress(long next, long now) {
@@ -83,7 +83,11 @@ final class Progress {
         var isAccepted =
                 accepts(response.stamp()) && unproven.onResponse(response, sentStamp, lost);
         if (isAccepted && response.stamp() >= acknowledgedStamp) {
-            declinesPromotion = response.declinesPromotion();
+            readiness = response.readiness();
+        } else if (isAccepted
+                && response.stamp() == Message.NO_STAMP
+                && !response.readiness().applies()) {
+            readiness = response.readiness(); // It has received a snapshot, which it must restore.
         }
         if (isAccepted && response.stamp() > acknowledgedStamp) {
             acknowledgedStamp = response.stamp();
@@ -101,9 +105,8 @@ final class Progress {
         return unproven.isActive();
     }
 
-    /// Whether it declines an automatic promotion, according to its latest response.
-    boolean declinesPromotion() {
-        return declinesPromotion;
+    Readiness readiness() {
+        return readiness;
     }
 
     /// The follower reports whether its disk accepts writes.
@@ -253,7 +256,14 @@ final class Progress {
     FollowerProgress describe() {
         var counts = acknowledgedStamp != Message.NO_STAMP && !isUnproven();
         return new FollowerProgress(
-                matched, phase, inFlight.size(), inFlight.bytes(), acknowledgedStamp, counts, disk);
+                matched,
+                phase,
+                inFlight.size(),
+                inFlight.bytes(),
+                acknowledgedStamp,
+                counts,
+                disk,
+                readiness.applies());
     }
 
     /// The messages in flight seem to be lost.

@@ -35,10 +35,10 @@ import java.util.random.RandomGenerator;
 ///   counts itself towards a quorum only up to its durable index (Raft thesis §10.2.1).
 /// - [Effect.Commit] never exceeds the durable index, so only locally durable entries are applied.
 ///
-/// **Threads.** Not thread-safe, including the accessors. In `raft-node`, only the member's event
-/// loop calls it once it runs. The core never blocks, reads no clock and performs no I/O: disk and
-/// network work happens on other threads, whose results come back as events. Payloads never enter
-/// the core; effects name index ranges, which the caller fills in.
+/// **Threads.** Not thread-safe, including the accessors. Only the member's event loop calls it
+/// once it runs. The core never blocks, reads no clock and performs no I/O: disk and network work
+/// happens on other threads, whose results come back as events. Payloads never enter the core;
+/// effects name index ranges, which the caller fills in.
 ///
 /// **Crashes.** Only what [Effect.Persist] wrote, the snapshots, and the applied index of a durable
 /// state machine survive. The caller must perform writes in order, and report [Event.Persisted]
@@ -94,6 +94,8 @@ public final class Raft {
             case Event.CommitRecalled(var entry) -> followerReplication.recall(entry);
             case Event.HeartbeatRequested() -> onHeartbeatRequested();
             case Event.DiskChanged(var disk) -> onDiskChanged(disk);
+            case Event.ApplyChanged(var applies) -> state.setApplies(applies);
+            case Event.RecoveryForced(var change) -> onRecoveryForced(change);
             case Event.SwitchesSet(var switches) -> state.set(switches);
             case Event.SnapshotSaved(var snapshot) -> snapshots.onSaved(snapshot);
             case Event.SnapshotReceived received -> onSnapshotReceived(received);
@@ -266,6 +268,17 @@ public final class Raft {
         }
     }
 
+    /// The new term has no leader, so its first entry is no other member's. The others are retired,
+    /// so that one that returns cannot replace the log.
+    private void onRecoveryForced(long change) {
+        election.observeTerm(state.term() + 1);
+        state.ownLogTrust().onVouchedFor(change);
+        state.campaignPolicy().require(EntryId.NONE);
+        state.commit(state.log().lastIndex());
+        state.configure(state.membership().reducedTo(state.self()));
+        election.takeOver();
+    }
+
     private void reject(long change, ChangeRejection reason) {
         state.outbox().emit(new Effect.RejectChange(change, reason));
     }
@@ -364,6 +377,11 @@ public final class Raft {
     /// Whether this member's disk accepts writes, as reported to it.
     public DiskState disk() {
         return state.disk();
+    }
+
+    /// Whether this member's state machine keeps up, as reported to it.
+    public boolean applies() {
+        return state.applies();
     }
 
     /// Whether this member counts towards majorities.

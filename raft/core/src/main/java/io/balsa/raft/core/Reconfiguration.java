@@ -106,7 +106,7 @@ final class Reconfiguration {
     }
 
     private boolean counts(MemberId voter) {
-        return voter.equals(state.self()) || leaderState.followers().counts(voter);
+        return voter.equals(state.self()) ? state.applies() : leaderState.followers().counts(voter);
     }
 
     /// A promotable learner that must catch up first, because the voters would not outnumber those

@@ -103,7 +103,7 @@ final class Snapshots {
                                 state.commit(),
                                 Message.NO_STAMP,
                                 state.unprovenId(),
-                                !state.switches().promote()));
+                                state.readiness()));
     }
 
     private void discard(SnapshotMetadata snapshot) {

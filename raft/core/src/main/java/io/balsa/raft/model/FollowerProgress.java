@@ -10,6 +10,7 @@ package io.balsa.raft.model;
 /// @param counts whether the follower counts towards quorums: not before its first response, and
 ///   not while it is unproven or isolated
 /// @param disk whether its disk accepts writes, according to its last response
+/// @param applies whether its state machine keeps up, according to its last response
 public record FollowerProgress(
         long matchedIndex,
         Phase phase,
@@ -17,7 +18,8 @@ public record FollowerProgress(
         long inFlightBytes,
         long heardAt,
         boolean counts,
-        DiskState disk) {
+        DiskState disk,
+        boolean applies) {
     /// How the leader replicates to this follower.
     public enum Phase {
         /// The leader sends one message at a time to find where both logs agree.

@@ -138,6 +138,17 @@ public record Membership(
         return new Membership(List.of(next), learners, reached, promotable, gone);
     }
 
+    /// The membership with `survivor` as its only member. All others are retired.
+    public Membership reducedTo(MemberId survivor) {
+        var gone = members();
+        gone.addAll(retired);
+        gone.remove(survivor);
+        var reached = new TreeMap<>(addresses);
+        reached.keySet().removeAll(gone);
+        var alone = ofVoters(reached);
+        return new Membership(alone.voterSets, alone.learners, reached, alone.promotable, gone);
+    }
+
     /// Whether `supporters` are a majority of every voter set.
     public boolean isQuorum(Collection<MemberId> supporters) {
         return !isEmpty()

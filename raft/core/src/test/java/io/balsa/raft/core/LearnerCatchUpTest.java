@@ -59,7 +59,14 @@ class LearnerCatchUpTest {
         leader.receive(TWO, new Appended(2, 3, 0));
         leader.forget();
 
-        leader.receive(FOUR, new Appended(2, 3, leader.now() + 50, Message.NO_UNPROVEN_ID, true));
+        leader.receive(
+                FOUR,
+                new Appended(
+                        2,
+                        3,
+                        leader.now() + 50,
+                        Message.NO_UNPROVEN_ID,
+                        new Readiness(100, true, false)));
         assertThat(configured(leader)).isEmpty();
 
         respond(leader, FOUR, 3);

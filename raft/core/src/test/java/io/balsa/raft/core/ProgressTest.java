@@ -120,7 +120,8 @@ class ProgressTest {
                                 0,
                                 Message.NO_STAMP,
                                 false,
-                                DiskState.WRITABLE));
+                                DiskState.WRITABLE,
+                                true));
     }
 
     /// It returns with the same number, and without the entries that it had.

@@ -6,6 +6,8 @@ import io.balsa.raft.GroupId;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.core.Check.BrokenInvariant;
 import io.balsa.raft.core.Message;
+import io.balsa.raft.core.ProtocolOptions;
+import io.balsa.raft.core.Readiness;
 import io.balsa.raft.core.Rejection;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.MembershipFormat;
@@ -198,7 +200,7 @@ public final class MessageDecoder {
                 nonNegative(response.getMatched(), "matched"),
                 response.getStamp(),
                 response.getUnprovenId(),
-                response.getDeclinesPromotion());
+                readiness(response));
     }
 
     private static Message heartbeatResponse(Wire.Appended response) throws MalformedFrame {
@@ -208,7 +210,14 @@ public final class MessageDecoder {
                 response.getStamp(),
                 response.getUnprovenId(),
                 disk(response.getDisk()),
-                response.getDeclinesPromotion());
+                readiness(response));
+    }
+
+    private static Readiness readiness(Wire.Appended response) {
+        return new Readiness(
+                ProtocolOptions.PRIORITY_MAX - response.getPriorityDeficit(),
+                !response.getNotApplying(),
+                !response.getDeclinesPromotion());
     }
 
     private static DiskState disk(Wire.DiskState disk) throws MalformedFrame {

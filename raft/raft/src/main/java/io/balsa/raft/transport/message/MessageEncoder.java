@@ -3,6 +3,8 @@ package io.balsa.raft.transport.message;
 import com.google.protobuf.ByteString;
 
 import io.balsa.raft.core.Message;
+import io.balsa.raft.core.ProtocolOptions;
+import io.balsa.raft.core.Readiness;
 import io.balsa.raft.core.Rejection;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.snapshot.SnapshotId;
@@ -115,11 +117,15 @@ public final class MessageEncoder {
             case Message.Vote vote -> envelope.setVote(wire(vote));
             case Message.AppendEntries append ->
                     envelope.setAppendEntries(columns(append, entries));
-            case Message.Appended(var term, var matched, var stamp, var unprovenId, var declines) ->
+            case Message.Appended(
+                            var term,
+                            var matched,
+                            var stamp,
+                            var unprovenId,
+                            var readiness) ->
                     envelope.setAppended(
-                            appended(term, matched, stamp)
-                                    .setUnprovenId(unprovenId)
-                                    .setDeclinesPromotion(declines));
+                            with(readiness, appended(term, matched, stamp))
+                                    .setUnprovenId(unprovenId));
             case Message.Conflict conflict -> envelope.setConflict(wire(conflict));
             case Message.Heartbeat heartbeat -> envelope.setHeartbeat(wire(heartbeat));
             case Message.HeartbeatResponse response ->
@@ -225,10 +231,17 @@ public final class MessageEncoder {
     }
 
     private static Wire.Appended.Builder wire(Message.HeartbeatResponse response) {
-        return appended(response.term(), response.matched(), response.stamp())
+        return with(
+                        response.readiness(),
+                        appended(response.term(), response.matched(), response.stamp()))
                 .setUnprovenId(response.unprovenId())
-                .setDisk(wire(response.disk()))
-                .setDeclinesPromotion(response.declinesPromotion());
+                .setDisk(wire(response.disk()));
+    }
+
+    private static Wire.Appended.Builder with(Readiness readiness, Wire.Appended.Builder response) {
+        return response.setPriorityDeficit(ProtocolOptions.PRIORITY_MAX - readiness.priority())
+                .setNotApplying(!readiness.applies())
+                .setDeclinesPromotion(!readiness.acceptsPromotion());
     }
 
     private static Wire.RequestVote.Builder requestVote(long term, EntryId lastEntry) {

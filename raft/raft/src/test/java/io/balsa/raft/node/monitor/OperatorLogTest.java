@@ -94,7 +94,8 @@ class OperatorLogTest {
                         0,
                         time,
                         true,
-                        DiskState.WRITABLE);
+                        DiskState.WRITABLE,
+                        true);
         return new FollowerStatus(progress, 0, null);
     }
 

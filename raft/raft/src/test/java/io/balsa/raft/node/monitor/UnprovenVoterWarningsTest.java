@@ -27,7 +27,7 @@ class UnprovenVoterWarningsTest {
     private Membership membership = LocalGroup.voters(3);
 
     private static FollowerProgress progress(Phase phase, long heardAt, boolean counts) {
-        return new FollowerProgress(5, phase, 0, 0, heardAt, counts, DiskState.WRITABLE);
+        return new FollowerProgress(5, phase, 0, 0, heardAt, counts, DiskState.WRITABLE, true);
     }
 
     private void poll(FollowerProgress two, long now) {

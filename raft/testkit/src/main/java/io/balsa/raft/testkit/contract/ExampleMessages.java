@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.balsa.raft.GroupId;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.core.Message;
+import io.balsa.raft.core.Readiness;
 import io.balsa.raft.core.Rejection;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.MembershipFormat;
@@ -111,8 +112,10 @@ public final class ExampleMessages {
                 protocol(new Message.HeartbeatResponse(6, 70, 11, 12)),
                 protocol(new Message.HeartbeatResponse(6, 70, 11, 12, DiskState.FULL)),
                 protocol(new Message.HeartbeatResponse(6, 70, 11, 12, DiskState.STALLED)),
-                protocol(new Message.HeartbeatResponse(6, 70, 11, 12, DiskState.WRITABLE, true)),
-                protocol(new Message.Appended(6, 70, 11, 12, true)),
+                protocol(
+                        new Message.HeartbeatResponse(
+                                6, 70, 11, 12, DiskState.WRITABLE, new Readiness(0, false, true))),
+                protocol(new Message.Appended(6, 70, 11, 12, new Readiness(30, true, false))),
                 protocol(new Message.CommitNotice(6, 70)),
                 protocol(new Message.RequestReadIndex(6, 12, true, false)),
                 protocol(new Message.RequestReadIndex(6, 12, false, true)),

@@ -43,7 +43,7 @@ public final class Fingerprint {
         return switch (message) {
             case PeerMessage.Protocol(Message.HeartbeatResponse response, _) -> {
                 var held = mix(mix(response.term(), response.matched()), response.stamp());
-                held = mix(held, response.declinesPromotion() ? 1 : 0);
+                held = mix(held, response.readiness().hashCode());
                 yield mix(mix(held, response.unprovenId()), response.disk().name().hashCode());
             }
             case PeerMessage.Protocol(var inner, var entries) -> {
