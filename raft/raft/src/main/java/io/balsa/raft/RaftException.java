@@ -98,6 +98,17 @@ public abstract sealed class RaftException extends Exception {
         }
     }
 
+    /// The group has forgotten the session or the result of this [RequestId]. This copy of the
+    /// command was not applied, but an earlier one may have been. Use a new session for further
+    /// commands.
+    public static final class SessionExpired extends RaftException {
+        private static final long serialVersionUID = 1;
+
+        public SessionExpired(String message) {
+            super(message, true);
+        }
+    }
+
     /// A membership change or leadership transfer was rejected. The message says why, and what to
     /// do.
     public static final class ChangeRejected extends RaftException {

@@ -1,19 +1,14 @@
 package io.balsa.raft;
 
-import io.balsa.raft.host.HostSetup;
-import io.balsa.raft.host.Replica;
 import io.balsa.raft.host.ReplicaIds;
-import io.balsa.raft.host.RunningHost;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.Node;
-import io.balsa.raft.node.metrics.RaftCounters;
-import io.balsa.raft.transport.PeerAddress;
 
-import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /// A process's share of many Raft groups. It has at most one *replica* of each group: a member with
 /// its log, snapshots and state machine.
@@ -32,29 +27,15 @@ import java.util.concurrent.CompletableFuture;
 /// [RaftException.Stopped].
 ///
 /// @param <R> the result type of a command
-public final class RaftHost<R> implements AutoCloseable {
-    private final RunningHost<R> running;
-
-    private RaftHost(RunningHost<R> running) {
-        this.running = running;
-    }
-
+public interface RaftHost<R> extends AutoCloseable {
     /// Configures a host whose groups replicate `machines`.
-    public static <R> RaftHostBuilder<R> of(StateMachines<R> machines) {
+    static <R> RaftHostBuilder<R> of(StateMachines<R> machines) {
         return new RaftHostBuilder<>(machines);
     }
 
-    /// Opens a host on your own disk, transport and threads, and starts the replicas that it finds.
-    ///
-    /// @throws IOException if the log cannot be opened. A replica that cannot start is logged, and
-    ///   stays stopped
-    public static <R> RaftHost<R> open(HostSetup<R> setup) throws IOException {
-        return new RaftHost<>(RunningHost.open(setup));
-    }
-
-    /// The host of a replica. Member ids are never reused, so a replica's id is that of its host
-    /// plus 1,000,000 for each earlier replica of its group on that host.
-    public static MemberId hostOf(MemberId member) {
+    /// The host of a member in a [RaftState]. A group never reuses a member id, so a replica that
+    /// returns to a host has another id than before.
+    static MemberId hostOf(MemberId member) {
         return ReplicaIds.hostOf(member);
     }
 
@@ -67,95 +48,84 @@ public final class RaftHost<R> implements AutoCloseable {
     ///
     /// Never reuse the id of another group, even a deleted one. Replicas that were created with
     /// different `hosts` do not vote for each other.
-    public CompletableFuture<Node<R>> create(GroupId group, Set<MemberId> hosts) {
-        return running.create(group, hosts);
-    }
+    CompletableFuture<RaftNode<R>> create(GroupId group, Set<MemberId> hosts);
+
+    /// Creates a group like [#create(GroupId, Set)], whose state is a snapshot of another group
+    /// ([Trigger#exportSnapshot]). Call it once, on one of the hosts, which sends it to the others.
+    /// Fails if this host already has a replica of the group.
+    CompletableFuture<RaftNode<R>> create(GroupId group, Set<MemberId> hosts, Path snapshot);
 
     /// Starts a replica that was stopped or has failed. Returns its node if it is running.
-    public CompletableFuture<Node<R>> start(GroupId group) {
-        return running.replicas().start(group);
-    }
+    CompletableFuture<RaftNode<R>> start(GroupId group);
 
     /// Stops a replica until [#start] or the next start of the host. A leader first transfers
     /// leadership.
-    public CompletableFuture<Void> stop(GroupId group) {
-        return running.replicas().stop(group);
-    }
+    CompletableFuture<Void> stop(GroupId group);
 
     /// Stops this host's replica and deletes its data. To delete a group, call this on all of its
     /// hosts. A running replica that is removed from its group is deleted automatically, a stopped
     /// one only once it runs again. The group cannot be created on this host afterwards.
-    public CompletableFuture<Void> delete(GroupId group) {
-        return running.replicas().delete(group);
-    }
+    CompletableFuture<Void> delete(GroupId group);
 
     /// The node of this host's replica, through which the application proposes and reads; empty if
     /// none is running.
-    public Optional<Node<R>> node(GroupId group) {
-        return Optional.ofNullable(running.replicas().running(group)).map(Replica::node);
-    }
+    Optional<RaftNode<R>> node(GroupId group);
 
     /// The groups that have a replica on this host, running or stopped, in ascending order.
-    public List<GroupId> groups() {
-        return running.replicas().groups();
-    }
+    List<GroupId> groups();
 
     // ---- Placement ----
 
-    /// Moves a group's voter from host `from` to host `to`. Call it on any host with a replica. The
-    /// new replica catches up as a learner, then replaces the old one in a single membership
-    /// change, and the old one deletes itself. Safe to retry after a failure. If the new replica
-    /// does not respond, it is removed again, and this fails with [RaftException.TimedOut].
-    public CompletableFuture<Void> move(GroupId group, MemberId from, MemberId to) {
-        return running.move(group, from, to);
-    }
+    /// Moves a group's voter from host `from` to host `to`. Call it on any host with a replica. ///
+    /// The new replica catches up as a learner. Once its state machine has restored the snapshot
+    /// and applies, it replaces the old one in a single membership change, and the old one deletes
+    /// itself. Safe to retry after a failure. If the new replica fails or does not respond, it is
+    /// removed again, and this fails with [RaftException.TimedOut]. To give up on one that is only
+    /// slow, [#removeReplica] it.
+    CompletableFuture<Void> move(GroupId group, MemberId from, MemberId to);
 
-    /// Transfers all leadership to other hosts, and keeps doing so until [#undrain]. Call it before
-    /// maintenance. Completes when this host leads no group, and fails with
-    /// [RaftException.TimedOut] if some have no other voter that can take over.
-    public CompletableFuture<Void> drain() {
-        return running.balancer().drain();
-    }
+    /// Adds a voter on host `to`, like the first half of a [#move].
+    CompletableFuture<Void> addReplica(GroupId group, MemberId to);
+
+    /// Removes a group's voter or learner on host `from`, provided that a majority of the remaining
+    /// voters work. To replace a replica on its own host, remove it and add it again.
+    CompletableFuture<Void> removeReplica(GroupId group, MemberId from);
+
+    /// Prepares this host for maintenance: transfers all leadership to other hosts, and keeps doing
+    /// so until [#undrain].
+    ///
+    /// Completes when this host can be stopped: it leads no group, and each group has a quorum
+    /// without it, of replicas that are up to date, apply, and are not on a drained host. Otherwise
+    /// it fails with [RaftException.TimedOut], which names the groups.
+    CompletableFuture<Void> drain();
 
     /// Lets this host take its share of the leaders again. Cancels a pending [#drain].
-    public void undrain() {
-        running.balancer().undrain();
-    }
+    void undrain();
 
-    /// Sets the address of another host. Hosts also learn of each other from memberships, and when
-    /// one connects.
-    public void addHost(MemberId host, PeerAddress address) {
-        running.peers().add(ReplicaIds.checkHost(host), address.toString());
-    }
+    /// Sets the address of another host, as `host:port`. Hosts also learn of each other from
+    /// memberships, and when one connects.
+    void addHost(MemberId host, String address);
 
     /// Stops connecting to a host that has no replicas left and was shut down.
-    public void removeHost(MemberId host) {
-        running.peers().remove(host);
-    }
+    void removeHost(MemberId host);
 
     // ---- State ----
 
     /// A summary of all replicas. Takes time in proportion to their number.
-    public HostStatus status() {
-        return running.status();
-    }
+    HostStatus status();
 
-    /// The sums of the counters of all replicas that have run since this host started.
-    public RaftCounters counters() {
-        return running.replicas().counters();
-    }
+    /// Listens to every replica, now and in future, like [RaftNode#listen]. The listener is called
+    /// concurrently for different groups.
+    Subscription listen(Consumer<RaftState> listener);
 
     /// Completes when the host has stopped: normally after [#close], or exceptionally if its log
     /// has failed. The failure of a single replica stops only that replica.
-    public CompletableFuture<Void> termination() {
-        return running.termination().copy();
-    }
+    CompletableFuture<Void> termination();
 
     /// Stops all replicas and closes the host's resources. Blocks until that is done. The other
-    /// hosts then elect new leaders; [#drain] first to avoid that interruption. It waits for the
-    /// replicas' threads, so a callback of a node should call it on another thread.
+    /// hosts then elect new leaders; [#drain] first to avoid that interruption. /// It waits at
+    /// most 5 s for application code that has not returned, which may be the caller.
+
     @Override
-    public void close() {
-        running.close();
-    }
+    void close();
 }

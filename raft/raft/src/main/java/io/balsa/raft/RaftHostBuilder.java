@@ -1,30 +1,20 @@
 package io.balsa.raft;
 
-import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.ProtocolOptions;
-import io.balsa.raft.core.Timing;
-import io.balsa.raft.host.ClusterName;
 import io.balsa.raft.host.HostDisk;
 import io.balsa.raft.host.HostOptions;
 import io.balsa.raft.host.HostSetup;
 import io.balsa.raft.host.MemberAddresses;
 import io.balsa.raft.host.ReplicaIds;
+import io.balsa.raft.host.RunningHost;
 import io.balsa.raft.host.SharedThreads;
-import io.balsa.raft.host.TcpTransport;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.shared.SharedLog;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.NodeLimits;
-import io.balsa.raft.node.SnapshotOptions;
 import io.balsa.raft.node.SnapshotPolicy;
 import io.balsa.raft.node.runtime.OpenResources;
-import io.balsa.raft.transport.Identity;
-import io.balsa.raft.transport.PeerAddress;
-import io.balsa.raft.transport.SharedSecret;
-import io.balsa.raft.transport.TransportOptions;
-
-import org.jspecify.annotations.Nullable;
+import io.balsa.raft.transport.socket.SocketTransport;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,131 +23,71 @@ import java.util.SplittableRandom;
 /// Configures and opens a host. Required: [#id], [#hosts] and [#dataDirectory].
 ///
 /// @param <R> the result type of a command
-public final class RaftHostBuilder<R> {
-    /// Each entry in the log costs heap, in every group. So a group takes a snapshot after 10,000
-    /// entries or 32 MiB, which is sooner than a single member does.
-    public static final SnapshotOptions SNAPSHOT_OPTIONS =
-            SnapshotOptions.of(SnapshotPolicy.everyEntries(10_000).withBytesMax(32 << 20));
-
-    /// For the same reason, a group keeps only 1,000 entries or 4 MiB after a snapshot.
-    public static final ProtocolOptions OPTIONS =
-            ProtocolOptions.DEFAULT.withRetention(1_000, 4 << 20);
-
+public final class RaftHostBuilder<R> extends HostBuilder<RaftHostBuilder<R>> {
     /// Marks a data directory as a host's, so that a single member rejects it, and vice versa.
     private static final long ALL_GROUPS = 0;
 
     private final StateMachines<R> machines;
-    private @Nullable MemberId id;
-    private ClusterName cluster = new ClusterName("balsa");
     private MemberAddresses hosts = MemberAddresses.NONE;
-    private @Nullable PeerAddress listen;
-    private @Nullable Path dataDirectory;
-    private Timing timing = RaftMemberBuilder.TIMING;
-    private Limits limits = Limits.DEFAULT;
-    private NodeLimits nodeLimits = NodeLimits.DEFAULT;
-    private ProtocolOptions options = OPTIONS;
-    private SnapshotOptions snapshotOptions = SNAPSHOT_OPTIONS;
-    private HostOptions hostOptions = HostOptions.DEFAULT;
-    private TransportOptions transportOptions = TransportOptions.DEFAULT;
-    private @Nullable SharedSecret secret;
+    private long memoryBytesMax = HostOptions.DEFAULT.memoryBytesMax();
+    private long logBytesMax = HostOptions.DEFAULT.logBytesMax();
+    private int groupsMax = HostOptions.DEFAULT.groupsMax();
+    private boolean balancesLeaders = true;
     private int applyThreads = Math.max(2, Runtime.getRuntime().availableProcessors());
 
+    /// Each entry in the log costs heap, in every group, so groups keep fewer than a single member
+    /// does.
     RaftHostBuilder(StateMachines<R> machines) {
+        super(
+                ProtocolOptions.DEFAULT.withRetention(1_000, 4 << 20),
+                SnapshotPolicy.everyEntries(10_000).withBytesMax(32 << 20));
         this.machines = machines;
     }
 
-    /// The host's id, from 1 to 999,999. Never reuse the id of a host that has lost its data.
-    public RaftHostBuilder<R> id(long id) {
-        this.id = ReplicaIds.checkHost(MemberId.of(id));
-        return this;
-    }
-
-    /// The name of the cluster. Hosts of differently named clusters reject each other. The default
-    /// is `balsa`.
-    public RaftHostBuilder<R> cluster(String name) {
-        cluster = new ClusterName(name);
+    @Override
+    RaftHostBuilder<R> self() {
         return this;
     }
 
     /// The addresses of this host and of the others that it should connect to, as
     /// `1=host:port,2=host:port`. They take precedence over the addresses in memberships.
     public RaftHostBuilder<R> hosts(String hosts) {
-        return hosts(MemberAddresses.parse(hosts));
-    }
-
-    /// The addresses of this host and of the others that it should connect to.
-    public RaftHostBuilder<R> hosts(MemberAddresses hosts) {
-        this.hosts = hosts;
+        this.hosts = MemberAddresses.parse(hosts);
         return this;
     }
 
-    /// The address to listen on, if it differs from this host's entry in [#hosts].
-    public RaftHostBuilder<R> listen(String address) {
-        listen = PeerAddress.parse(address);
+    /// The heap for the commands, messages and logs of all groups, without their state machines.
+    /// Above it, groups that hold more than an equal share reject proposals and drop messages. The
+    /// logs may take half of it, at 48 bytes for each entry. The default is a quarter of the heap,
+    /// and at most 256 MiB.
+    public RaftHostBuilder<R> memoryBytesMax(long bytes) {
+        memoryBytesMax = bytes;
         return this;
     }
 
-    /// The directory for the log and the snapshots of all groups. Created if necessary; rejected if
-    /// it belongs to another host.
-    public RaftHostBuilder<R> dataDirectory(Path dataDirectory) {
-        this.dataDirectory = dataDirectory;
+    /// The size of the entries in the logs of all groups; the files take up to twice as much. Above
+    /// half of it, groups that hold more than an equal share take a snapshot early. Above all of
+    /// it, they reject proposals. The default is 4 GiB.
+    public RaftHostBuilder<R> logBytesMax(long bytes) {
+        logBytesMax = bytes;
         return this;
     }
 
-    /// Heartbeats and election timeouts, which also determine when a host counts as failed. Use the
-    /// same on all hosts. The default is [RaftMemberBuilder#TIMING].
-    public RaftHostBuilder<R> timing(Timing timing) {
-        this.timing = timing;
+    /// The maximum number of replicas. The default is 100,000.
+    public RaftHostBuilder<R> groupsMax(int count) {
+        groupsMax = count;
         return this;
     }
 
-    /// Limits of the protocol, for each group. The default is [Limits#DEFAULT].
-    public RaftHostBuilder<R> limits(Limits limits) {
-        this.limits = limits;
-        return this;
-    }
-
-    /// Limits outside the protocol, for each group. The default is [NodeLimits#DEFAULT].
-    public RaftHostBuilder<R> nodeLimits(NodeLimits limits) {
-        nodeLimits = limits;
-        return this;
-    }
-
-    /// The host's priority, lease reads, and how much log each group keeps after a snapshot. The
-    /// default is [#OPTIONS].
-    public RaftHostBuilder<R> options(ProtocolOptions options) {
-        this.options = options;
-        return this;
-    }
-
-    /// When each group takes snapshots, and how fast all groups together send them. The default is
-    /// [#SNAPSHOT_OPTIONS].
-    public RaftHostBuilder<R> snapshotOptions(SnapshotOptions options) {
-        snapshotOptions = options;
-        return this;
-    }
-
-    /// Shared budgets and leader balancing. The default is [HostOptions#DEFAULT].
-    public RaftHostBuilder<R> hostOptions(HostOptions options) {
-        hostOptions = options;
-        return this;
-    }
-
-    /// Limits and timing of the TCP transport, and credentials for mutual TLS. The default is
-    /// [TransportOptions#DEFAULT], without TLS.
-    public RaftHostBuilder<R> transportOptions(TransportOptions options) {
-        transportOptions = options;
-        return this;
-    }
-
-    /// A secret shared by all hosts: see [RaftMemberBuilder#secret].
-    public RaftHostBuilder<R> secret(SharedSecret secret) {
-        this.secret = secret;
+    /// Whether the host transfers leadership to hosts that have a higher [#priority], or the same
+    /// and fewer leaders. By default, it does.
+    public RaftHostBuilder<R> balanceLeaders(boolean isOn) {
+        balancesLeaders = isOn;
         return this;
     }
 
     /// The number of threads that run state machines. The default is the number of CPUs, and at
-    /// least 2. Use more if state machines block.
+    /// least 2. A call that takes longer than 100 ms gets a thread of its own.
     public RaftHostBuilder<R> applyThreads(int count) {
         if (count <= 0) {
             throw new IllegalArgumentException("a host needs at least one apply thread");
@@ -166,14 +96,16 @@ public final class RaftHostBuilder<R> {
         return this;
     }
 
-    /// Opens all resources and starts the replicas in the data directory.
+    /// Opens all resources and starts the replicas in the data directory. One that cannot start is
+    /// logged, and shown in [HostStatus#failures]. If state machines take more than 5 s to open,
+    /// their replicas start after this has returned.
     ///
     /// @throws IOException if the data directory or the port cannot be used; the message says why
     /// @throws IllegalStateException if a required setting is missing
     public RaftHost<R> open() throws IOException {
         var resources = new OpenResources();
         try {
-            return open(require(id, "an id"), resources);
+            return open(ReplicaIds.checkHost(requireId()), resources);
         } catch (IOException | RuntimeException failure) {
             resources.close();
             throw failure;
@@ -182,42 +114,48 @@ public final class RaftHostBuilder<R> {
 
     private RaftHost<R> open(MemberId self, OpenResources resources) throws IOException {
         var address = require(hosts.addresses().get(self), "its own address among the hosts");
-        var path = require(dataDirectory, "a data directory");
-        var directory = resources.add(DataDirectory.open(path, cluster.id(), self, ALL_GROUPS));
-        var transport =
-                resources.add(
-                        TcpTransport.open(
-                                new Identity(cluster.id(), self),
-                                listen == null ? address : listen,
-                                hosts,
-                                secret == null ? transportOptions : transportOptions.with(secret)));
-        transport.advertise(address);
+        var options =
+                new HostOptions(
+                        memoryBytesMax,
+                        logBytesMax,
+                        groupsMax,
+                        HostOptions.DEFAULT.electionsMax(),
+                        balancesLeaders);
+        var settings = groupSettings();
+        var directory = resources.add(openDirectory(ALL_GROUPS));
         var threads = resources.add(new SharedThreads("host-" + self, applyThreads));
+        var network = openNetwork(hosts, threads, resources);
+        if (network.transport() instanceof SocketTransport sockets) {
+            sockets.advertise(address);
+        }
         var environment =
                 new HostSetup.Environment(
-                        transport.runtime(threads),
+                        network.runtime(),
                         new Directories(directory),
                         SharedLog.SEGMENT_BYTES,
-                        transport,
+                        network.transport(),
                         new SplittableRandom(),
                         resources);
-        var groups =
-                new HostSetup.GroupSettings(timing, limits, nodeLimits, options, snapshotOptions);
-        return RaftHost.open(
-                new HostSetup<>(self, hosts.texts(), hostOptions, groups, environment, machines));
-    }
-
-    private static <T> T require(@Nullable T part, String what) {
-        if (part == null) {
-            throw new IllegalStateException("a host needs " + what);
-        }
-        return part;
+        return RunningHost.open(
+                new HostSetup<>(
+                        self,
+                        hosts.texts(),
+                        options,
+                        settings,
+                        environment,
+                        machines,
+                        this::customize));
     }
 
     private record Directories(DataDirectory root) implements HostDisk {
         @Override
         public Disk directory(String name) throws IOException {
             return root.lazyDisk(name);
+        }
+
+        @Override
+        public Path path(String name) {
+            return root.path().resolve(name);
         }
 
         @Override

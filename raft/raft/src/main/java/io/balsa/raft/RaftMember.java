@@ -1,14 +1,11 @@
 package io.balsa.raft;
 
-import io.balsa.raft.node.Node;
-import io.balsa.raft.node.runtime.OpenResources;
-import io.balsa.raft.transport.PeerAddress;
-
-import org.jspecify.annotations.Nullable;
+import io.balsa.raft.node.runtime.Callbacks;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
-/// A running member with everything that it needs: data directory, log, transport and threads.
+/// The only member on its host: a [RaftNode] with its own data directory, port and threads.
 ///
 ///     var member =
 ///             RaftMember.of(new Counter())
@@ -16,67 +13,36 @@ import java.time.Duration;
 ///                     .initialMembers("1=127.0.0.1:7001,2=127.0.0.1:7002,3=127.0.0.1:7003")
 ///                     .dataDirectory(Path.of("data/1"))
 ///                     .start();
-///     member.node().propose(command).join();
+///     member.propose(command).join();
 ///
-/// Use [#node] for proposals, reads and membership changes.
+/// For several groups in one process, use a [RaftHost].
 ///
-/// @param <R> what applying a command results in
-public final class RaftMember<R> implements AutoCloseable {
-    private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(5);
-
-    private final Node<R> node;
-    private final OpenResources parts;
-    private final @Nullable PeerAddress address;
-
-    RaftMember(Node<R> node, OpenResources parts, @Nullable PeerAddress address) {
-        this.node = node;
-        this.parts = parts;
-        this.address = address;
-        // This may run on the transport's own thread, which is needed to close the port.
-        var _ =
-                node.termination()
-                        .whenCompleteAsync((_, _) -> parts.close(), Thread::startVirtualThread);
-    }
-
+/// @param <R> the result type of a command
+public interface RaftMember<R> extends RaftNode<R>, AutoCloseable {
     /// Configures a member that replicates `machine`.
-    public static <R> RaftMemberBuilder<R> of(StateMachine<R> machine) {
+    static <R> RaftMemberBuilder<R> of(StateMachine<R> machine) {
         return new RaftMemberBuilder<>(machine);
     }
 
-    /// The node, through which the application proposes and reads.
-    public Node<R> node() {
-        return node;
-    }
-
-    /// The peer address, with the actual port if an ephemeral one was requested.
+    /// Stops the member like [#close], but first transfers leadership if it is the leader, so that
+    /// the group does not have to wait for an election. Also waits for a transfer that is already
+    /// in progress. Completes when the member has stopped.
     ///
-    /// @throws IllegalStateException if the application supplied the transport
-    public PeerAddress address() {
-        if (address == null) {
-            throw new IllegalStateException(
-                    "the address is unknown because the application supplied the transport");
-        }
-        return address;
-    }
+    /// @param timeout how long to wait for the transfer before stopping anyway
+    CompletableFuture<Void> shutdown(Duration timeout);
 
     /// Registers a JVM shutdown hook that closes the member, for example on SIGTERM. A leader first
     /// transfers leadership, waiting at most 5 s.
-    public void closeOnShutdown() {
-        Runtime.getRuntime()
-                .addShutdownHook(
-                        new Thread(
-                                () -> {
-                                    node.shutdown(TRANSFER_TIMEOUT).handle((_, _) -> true).join();
-                                    parts.close();
-                                },
-                                "member-end"));
+    default void closeOnShutdown() {
+        Runnable hook = () -> Callbacks.await(shutdown(Duration.ofSeconds(5)), Long.MAX_VALUE);
+        Runtime.getRuntime().addShutdownHook(new Thread(hook, "member-end"));
     }
 
-    /// Stops the member and closes its resources. Blocks until that is done.
+    /// Stops the member and closes its resources. Pending requests fail with
+    /// [RaftException.Stopped].
+    ///
+    /// Blocks until that is done, but waits at most 5 s for application code that has not returned.
+    /// Called by the state machine, a query or a callback on its threads, it returns at once.
     @Override
-    public void close() {
-        node.close();
-        node.termination().handle((_, _) -> true).join();
-        parts.close();
-    }
+    void close();
 }

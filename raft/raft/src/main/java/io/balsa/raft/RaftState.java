@@ -19,10 +19,12 @@ import java.util.SortedMap;
 
 /// A point-in-time view of a member and of what it knows about its group.
 ///
+/// @param group its group
 /// @param member the member
 /// @param membershipStatus its relation to the group
 /// @param logTrust whether it counts toward quorums
 /// @param disk whether its disk accepts writes
+/// @param apply whether its state machine keeps up
 /// @param role its role in `term`
 /// @param leader the leader of `term`; null if unknown
 /// @param log the positions in its log
@@ -33,10 +35,12 @@ import java.util.SortedMap;
 /// @param leaderContactAgeNanos the time in nanoseconds since it last heard from a leader or, as
 ///   leader, from a quorum; [Long#MAX_VALUE] for never
 public record RaftState(
+        GroupId group,
         MemberId member,
         MembershipStatus membershipStatus,
         LogTrust logTrust,
         DiskState disk,
+        ApplyState apply,
         Role role,
         long term,
         @Nullable MemberId leader,
@@ -83,27 +87,24 @@ public record RaftState(
         return voter.equals(member) || (follower != null && follower.progress().counts());
     }
 
-    /// Returns a copy with an updated applied index and leader contact age.
-    public RaftState at(long appliedIndex, long leaderContactAgeNanos) {
-        return new RaftState(
-                member,
-                membershipStatus,
-                logTrust,
-                disk,
-                role,
-                term,
-                leader,
-                log.withAppliedIndex(appliedIndex),
-                effective,
-                committed,
-                followers,
-                leaderContactAgeNanos);
+    /// Whether this member leads its group in `term`. A new leader may not yet have applied
+    /// everything that earlier ones committed; a linearizable read waits for that.
+    public boolean isLeader() {
+        return role instanceof Role.Leader;
     }
 
-    /// Whether it equals `other`, ignoring the leader contact age.
-    public boolean equalsIgnoringTime(RaftState other) {
-        return equals(other.at(appliedIndex(), leaderContactAgeNanos))
-                && appliedIndex() == other.appliedIndex();
+    /// Whether a member's state machine keeps up. Unless it is [#APPLYING], the member is not
+    /// promoted and gets no leadership, and no change of the membership relies on it.
+    public enum ApplyState {
+        /// It applies what is committed.
+        APPLYING,
+        /// It is new and catching up, restores a snapshot, or rebuilds its state after a storage
+        /// fault.
+        RECOVERING,
+        /// One command, query or callback has taken more than two seconds. The log says which.
+        STALLED,
+        /// The member has stopped, or failed.
+        STOPPED
     }
 
     /// The positions in a member's log: `purged <= snapshot <= applied <= committed <= last`.
@@ -122,21 +123,7 @@ public record RaftState(
             long appliedIndex,
             long commitIndex,
             long durableIndex,
-            EntryId last) {
-
-        /// The apply lane may learn of a commit before it is published.
-        LogState withAppliedIndex(long index) {
-            return index == appliedIndex
-                    ? this
-                    : new LogState(
-                            purged,
-                            snapshot,
-                            index,
-                            Math.max(commitIndex, index),
-                            durableIndex,
-                            last);
-        }
-    }
+            EntryId last) {}
 
     /// What a leader knows about one follower. At most one heartbeat interval old, or a minimum
     /// election timeout on a saturated host.

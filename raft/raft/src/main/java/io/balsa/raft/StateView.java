@@ -9,7 +9,7 @@ import java.io.OutputStream;
 /// Used by one thread at a time, which is not the apply thread. Concurrent commands must not change
 /// it, so use an immutable or copy-on-write structure, or a checkpoint of files.
 public interface StateView extends AutoCloseable {
-    /// Writes the whole state in a format that [StateMachine#restore] of any member can read. The
+    /// Writes the whole state in a format that [Snapshotting#restore] of any member can read. The
     /// stream is checksummed, so the format does not have to be.
     ///
     /// @throws IOException if the state cannot be read or the stream fails; this snapshot is then

@@ -4,10 +4,9 @@ import io.balsa.benchmarks.group.HostContender;
 import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.RaftMember;
-import io.balsa.raft.host.Replica;
+import io.balsa.raft.RaftNode;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.Node;
 
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +56,7 @@ public record BalsaHosts(String name) implements HostContender {
                         .initialMembers(addresses(placement))
                         .dataDirectory(placement.directory())
                         .start();
-        return () -> List.of(new HostedReplica(member.node()));
+        return () -> List.of(new HostedReplica(member));
     }
 
     private static String addresses(Placement placement) {
@@ -66,7 +65,7 @@ public record BalsaHosts(String name) implements HostContender {
                 .collect(Collectors.joining(","));
     }
 
-    private record HostedReplica(Node<Boolean> node) implements Replica {
+    private record HostedReplica(RaftNode<Boolean> node) implements Replica {
         @Override
         public boolean isLeader() {
             return node.state().role() instanceof Role.Leader;

@@ -1,8 +1,7 @@
 package io.balsa.examples.matching;
 
-import io.balsa.raft.host.MemberAddresses;
+import io.balsa.examples.matching.http.Address;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.transport.PeerAddress;
 
 import org.jspecify.annotations.Nullable;
 
@@ -77,18 +76,16 @@ public final class Main implements Callable<Integer> {
     }
 
     private MatchingEngine.Settings settings() {
-        var http = PeerAddress.parse(httpAddress);
+        var http = Address.parse(httpAddress);
         var raft =
                 raftAddress == null
-                        ? new PeerAddress(http.host(), http.port() + RAFT_PORT_OFFSET)
-                        : PeerAddress.parse(raftAddress);
+                        ? new Address(http.host(), http.port() + RAFT_PORT_OFFSET)
+                        : Address.parse(raftAddress);
         return new MatchingEngine.Settings(
                 MemberId.of(id),
                 new InetSocketAddress(http.host(), http.port()),
                 raft,
-                initialMembers == null
-                        ? MemberAddresses.NONE
-                        : MemberAddresses.parse(initialMembers),
+                initialMembers == null ? "" : initialMembers,
                 data == null ? Path.of("matching-" + id) : data,
                 snapshotEntries,
                 checksContracts);

@@ -1,17 +1,14 @@
 package io.balsa.examples.matching;
 
+import io.balsa.examples.matching.http.Address;
 import io.balsa.examples.matching.http.Api;
 import io.balsa.examples.matching.http.Engine;
 import io.balsa.examples.matching.http.HttpPort;
 import io.balsa.examples.matching.machine.Exchange;
 import io.balsa.examples.matching.machine.Outcome;
 import io.balsa.raft.RaftMember;
-import io.balsa.raft.host.MemberAddresses;
+import io.balsa.raft.RaftNode;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.Node;
-import io.balsa.raft.node.SnapshotOptions;
-import io.balsa.raft.node.SnapshotPolicy;
-import io.balsa.raft.transport.PeerAddress;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -32,8 +29,8 @@ public final class MatchingEngine implements AutoCloseable {
     public record Settings(
             MemberId id,
             InetSocketAddress http,
-            PeerAddress raft,
-            MemberAddresses initialMembers,
+            Address raft,
+            String initialMembers,
             Path data,
             long snapshotEntries,
             boolean isChecked) {}
@@ -60,15 +57,15 @@ public final class MatchingEngine implements AutoCloseable {
                 RaftMember.of(exchange)
                         .id(settings.id().value())
                         .cluster("matching-engine")
-                        .initialMembers(settings.initialMembers())
                         .listen(settings.raft().toString())
                         .dataDirectory(settings.data())
-                        .snapshotOptions(
-                                SnapshotOptions.of(
-                                        SnapshotPolicy.everyEntries(settings.snapshotEntries())));
-        var member = (settings.isChecked() ? builder.checked() : builder).start();
+                        .snapshotAfter(settings.snapshotEntries(), Long.MAX_VALUE);
+        if (!settings.initialMembers().isEmpty()) {
+            builder.initialMembers(settings.initialMembers());
+        }
+        var member = (settings.isChecked() ? builder.checkContracts() : builder).start();
         try {
-            var api = new Api(new RunningEngine(member.node(), exchange, settings.raft()));
+            var api = new Api(new RunningEngine(member, exchange, settings.raft()));
             return new MatchingEngine(member, HttpPort.open(settings.http(), api), exchange);
         } catch (IOException | RuntimeException failure) {
             member.close();
@@ -77,7 +74,7 @@ public final class MatchingEngine implements AutoCloseable {
     }
 
     /// The member as the HTTP port uses it.
-    private record RunningEngine(Node<Outcome> node, Exchange exchange, PeerAddress raftAddress)
+    private record RunningEngine(RaftNode<Outcome> node, Exchange exchange, Address raftAddress)
             implements Engine {}
 
     /// The address for clients.
@@ -85,8 +82,8 @@ public final class MatchingEngine implements AutoCloseable {
         return port.address();
     }
 
-    public Node<Outcome> node() {
-        return member.node();
+    public RaftNode<Outcome> node() {
+        return member;
     }
 
     /// The state machine. Access it only within a read on the node.
@@ -98,7 +95,7 @@ public final class MatchingEngine implements AutoCloseable {
     @Override
     public void close() {
         port.close();
-        var _ = member.node().shutdown(TIMEOUT).handle((_, _) -> true).join();
+        var _ = member.shutdown(TIMEOUT).handle((_, _) -> true).join();
         member.close();
     }
 }

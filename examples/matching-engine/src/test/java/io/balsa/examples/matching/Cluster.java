@@ -4,13 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
+import io.balsa.examples.matching.http.Address;
 import io.balsa.examples.matching.machine.ExchangeState;
 import io.balsa.raft.Consistency;
-import io.balsa.raft.host.MemberAddresses;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.contract.Polling;
 import io.balsa.raft.testkit.network.FreePorts;
-import io.balsa.raft.transport.PeerAddress;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,30 +26,35 @@ final class Cluster implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Path directory;
-    private final SortedMap<MemberId, PeerAddress> addresses;
+    private final String allMembers;
+    private final SortedMap<MemberId, Address> addresses = new TreeMap<>();
     private final SortedMap<Integer, MatchingEngine> members = new TreeMap<>();
     private final Client client = new Client();
 
     Cluster(int size, Path directory) throws IOException {
         this.directory = directory;
-        addresses = MemberAddresses.parse(FreePorts.members(size)).addresses();
+        allMembers = FreePorts.members(size);
+        for (var member : allMembers.split(",", -1)) {
+            var parts = member.split("=", 2);
+            addresses.put(MemberId.of(Long.parseLong(parts[0])), Address.parse(parts[1]));
+        }
     }
 
-    PeerAddress raftAddress(int id) {
-        return addresses.getOrDefault(MemberId.of(id), new PeerAddress("nobody", 0));
+    Address raftAddress(int id) {
+        return addresses.getOrDefault(MemberId.of(id), new Address("nobody", 0));
     }
 
     /// Starts one of the initial members.
     void start(int id) throws IOException {
-        start(id, new MemberAddresses(addresses));
+        start(id, allMembers);
     }
 
     /// Starts a member that waits to be added.
     void startAlone(int id) throws IOException {
-        start(id, MemberAddresses.NONE);
+        start(id, "");
     }
 
-    private void start(int id, MemberAddresses initialMembers) throws IOException {
+    private void start(int id, String initialMembers) throws IOException {
         var http = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         var data = directory.resolve("member-" + id);
         var self = MemberId.of(id);

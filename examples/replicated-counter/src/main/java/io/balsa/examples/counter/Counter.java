@@ -1,5 +1,6 @@
 package io.balsa.examples.counter;
 
+import io.balsa.raft.Snapshotting;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
@@ -11,7 +12,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /// A counter. Each command adds to it, and its result is the sum.
-public final class Counter implements StateMachine<Long> {
+public final class Counter implements StateMachine<Long>, Snapshotting {
     private long value;
 
     /// A command that adds `amount`.

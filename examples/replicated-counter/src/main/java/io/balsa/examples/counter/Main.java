@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftMember;
-import io.balsa.raft.node.Node;
+import io.balsa.raft.RaftNode;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -29,12 +29,12 @@ public final class Main {
         try (member;
                 var input = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
             for (var line = input.readLine(); line != null; line = input.readLine()) {
-                System.out.println(execute(member.node(), counter, line.strip()));
+                System.out.println(execute(member, counter, line.strip()));
             }
         }
     }
 
-    private static String execute(Node<Long> node, Counter counter, String line) {
+    private static String execute(RaftNode<Long> node, Counter counter, String line) {
         try {
             var value =
                     line.isEmpty()

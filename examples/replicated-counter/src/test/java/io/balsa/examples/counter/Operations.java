@@ -4,20 +4,13 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.RaftMember;
 import io.balsa.raft.RaftMemberBuilder;
+import io.balsa.raft.RaftNode;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.StateMachine;
-import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipChange.Promote;
 import io.balsa.raft.model.MembershipChange.ReplaceVoters;
-import io.balsa.raft.node.Node;
-import io.balsa.raft.node.SnapshotOptions;
-import io.balsa.raft.node.SnapshotTransferLimits;
-import io.balsa.raft.transport.TransportOptions;
-import io.balsa.tls.Credentials;
-import io.balsa.tls.TlsException;
-import io.balsa.tls.TlsFiles;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +28,7 @@ final class Operations {
     private Operations() {}
 
     /// Makes `node` the only voter of a new group.
-    static void found(Node<?> node, String address) {
+    static void found(RaftNode<?> node, String address) {
         var self = node.state().member();
         var alone = Membership.ofVoters(new TreeMap<>(Map.of(self, address)));
         node.membership().bootstrap(alone).join();
@@ -43,26 +36,20 @@ final class Operations {
     }
 
     /// Adds a voter as soon as it has caught up.
-    static void add(Node<?> leader, MemberId id, String address) {
+    static void add(RaftNode<?> leader, MemberId id, String address) {
         var membership = leader.membership();
         membership.addLearner(id, address, false).join();
-        membership.awaitCaughtUp(id, LAG_ENTRIES_MAX, TIMEOUT, _ -> {}).join();
+        membership.awaitCaughtUp(id, LAG_ENTRIES_MAX, TIMEOUT).join();
         membership.change(new Promote(new TreeSet<>(Set.of(id)))).join();
     }
 
     /// Removes a member permanently. Its process can then be stopped.
-    static void remove(Node<?> node, MemberId id) {
+    static void remove(RaftNode<?> node, MemberId id) {
         node.membership().remove(id).join();
     }
 
-    /// Lets the leader serve [io.balsa.raft.Consistency#LEASE] reads locally.
-    static ProtocolOptions leaseReads() {
-        var options = ProtocolOptions.DEFAULT.withLeaseReads(0.01);
-        return options;
-    }
-
     /// Replaces a lost voter with another, unless the membership changes concurrently.
-    static void replace(Node<?> leader, MemberId lost, MemberId replacement, String address) {
+    static void replace(RaftNode<?> leader, MemberId lost, MemberId replacement, String address) {
         var seen = leader.state().effective();
         var voters = new TreeMap<>(seen.membership().addresses());
         voters.keySet().retainAll(seen.membership().voters());
@@ -72,33 +59,26 @@ final class Operations {
     }
 
     /// Whether this member has heard from a leader within the last second.
-    static boolean isFresh(Node<?> node, Counter counter) {
+    static boolean isFresh(RaftNode<?> node, Counter counter) {
         var read = node.readLocal(counter::value).join();
         var isFresh = read.leaderContactAgeNanos() < SECONDS.toNanos(1);
         return isFresh;
     }
 
     /// Waits until this member has applied the entry at `index`, and two other members follow it.
-    static void awaitTwoFollowers(Node<?> node, long index) {
+    static void awaitTwoFollowers(RaftNode<?> node, long index) {
         node.await().applied(index, TIMEOUT).join();
         node.await().until("two followers that keep up", Operations::hasFollowers, TIMEOUT).join();
     }
 
-    /// Snapshots that leave most of the bandwidth to other traffic.
-    static SnapshotOptions gentleSnapshots() {
-        var throttled = SnapshotTransferLimits.DEFAULT.withBytesPerSecondMax(10 << 20);
-        var options = SnapshotOptions.DEFAULT.withTransfer(throttled);
-        return options;
-    }
-
-    /// A member that authenticates its peers and encrypts its traffic.
-    static <R> RaftMemberBuilder<R> withTls(
-            StateMachine<R> machine, Path certificate, Path key, Path authority)
-            throws TlsException {
-        var files = new TlsFiles(new TlsFiles.CertificateAndKey(certificate, key), authority);
-        var credentials = Credentials.open("member", files);
-        var builder =
-                RaftMember.of(machine).transportOptions(TransportOptions.DEFAULT.with(credentials));
+    /// A member with lease reads, whose snapshots leave most of the bandwidth to other traffic, and
+    /// which authenticates its peers and encrypts its traffic.
+    static <R> RaftMemberBuilder<R> forProduction(
+            StateMachine<R> machine, Path certificate, Path key, Path authority) {
+        var builder = RaftMember.of(machine);
+        builder.leaseReads(0.01);
+        builder.snapshotAfter(50_000, 64 << 20).transferBytesPerSecondMax(10 << 20);
+        builder.tls(certificate, key, authority);
         return builder;
     }
 

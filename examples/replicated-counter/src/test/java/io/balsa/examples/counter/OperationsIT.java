@@ -6,13 +6,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftMember;
-import io.balsa.raft.host.MemberAddresses;
+import io.balsa.raft.RaftNode;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.Node;
 import io.balsa.raft.testkit.certificate.TestAuthority;
 import io.balsa.raft.testkit.network.FreePorts;
-import io.balsa.tls.TlsException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,27 +30,25 @@ class OperationsIT {
 
     private final SortedMap<Integer, RaftMember<Long>> members = new TreeMap<>();
     private final SortedMap<Integer, Counter> counters = new TreeMap<>();
-    private MemberAddresses addresses = MemberAddresses.NONE;
+    private String addresses = "";
 
     @BeforeEach
-    void startMembersThatBelongToNoGroup() throws IOException, TlsException {
+    void startMembersThatBelongToNoGroup() throws IOException {
         var authority = TestAuthority.named("members");
         var trusted = authority.write(directory.resolve("ca.pem"));
         var own = authority.issue("member").write(directory, "member");
-        addresses = MemberAddresses.parse(FreePorts.members(4));
+        addresses = FreePorts.members(4);
         for (var id = 1; id <= 4; id++) {
             var counter = new Counter();
             counters.put(id, counter);
             members.put(
                     id,
-                    Operations.withTls(counter, own.certificate(), own.key(), trusted)
+                    Operations.forProduction(counter, own.certificate(), own.key(), trusted)
                             .id(id)
                             .listen(address(id))
                             .contacts(addresses)
-                            .options(Operations.leaseReads())
-                            .snapshotOptions(Operations.gentleSnapshots())
                             .dataDirectory(directory.resolve("data-" + id))
-                            .checked()
+                            .checkContracts()
                             .start());
         }
     }
@@ -86,8 +82,8 @@ class OperationsIT {
         assertThat(node(4).read(Consistency.LEASE, counter(4)::value).join()).isEqualTo(13);
     }
 
-    private Node<Long> node(int id) {
-        return requireNonNull(members.get(id)).node();
+    private RaftNode<Long> node(int id) {
+        return requireNonNull(members.get(id));
     }
 
     private Counter counter(int id) {
@@ -95,6 +91,6 @@ class OperationsIT {
     }
 
     private String address(int id) {
-        return requireNonNull(addresses.addresses().get(MemberId.of(id))).toString();
+        return addresses.split(",", -1)[id - 1].replaceFirst(".*=", "");
     }
 }

@@ -7,7 +7,6 @@ import com.sun.net.httpserver.HttpServer;
 
 import io.balsa.raft.RaftException;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.transport.PeerAddress;
 
 import org.jspecify.annotations.Nullable;
 
@@ -101,7 +100,7 @@ final class HttpApi implements AutoCloseable {
     private Response administer(String route, String body) {
         if (route.startsWith(ADD_HOST)) {
             var id = MemberId.of(Long.parseLong(route.substring(ADD_HOST.length())));
-            store.host().addHost(id, PeerAddress.parse(body));
+            store.host().addHost(id, body);
             return OK;
         }
         switch (route) {

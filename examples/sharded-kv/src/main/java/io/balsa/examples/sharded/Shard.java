@@ -2,6 +2,8 @@ package io.balsa.examples.sharded;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.raft.Digesting;
+import io.balsa.raft.Snapshotting;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
@@ -20,7 +22,7 @@ import java.util.TreeMap;
 
 /// The keys of one shard. A command is `key=value` for a put, or only the key for a deletion, in
 /// UTF-8. Its result is whether the key existed.
-final class Shard implements StateMachine<Boolean> {
+final class Shard implements StateMachine<Boolean>, Snapshotting, Digesting {
     private final SortedMap<String, String> values = new TreeMap<>();
 
     /// The sum of the hashes of all key-values.

@@ -5,11 +5,10 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftHost;
-import io.balsa.raft.RaftHostBuilder;
+import io.balsa.raft.RaftNode;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateMachines;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.Node;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,13 +64,13 @@ final class ShardedStore implements AutoCloseable {
     /// @param hosts this host and the others, as `1=host:port,2=host:port`
     /// @param priority from 0 to 100; leaders move to the hosts with the highest
     ShardedStore(long id, String hosts, Path directory, int priority) throws IOException {
-        var options = RaftHostBuilder.OPTIONS.withPriority(priority);
+
         host =
                 RaftHost.of(shards)
                         .id(id)
                         .hosts(hosts)
                         .dataDirectory(directory)
-                        .options(options)
+                        .priority(priority)
                         .open();
     }
 
@@ -110,7 +109,7 @@ final class ShardedStore implements AutoCloseable {
         return moved;
     }
 
-    private static boolean hasVoterOn(MemberId host, Node<?> node) {
+    private static boolean hasVoterOn(MemberId host, RaftNode<?> node) {
         return node.state().committed().membership().voters().stream()
                 .anyMatch(voter -> RaftHost.hostOf(voter).equals(host));
     }
@@ -133,7 +132,7 @@ final class ShardedStore implements AutoCloseable {
         return node(group).read(Consistency.LINEARIZABLE, () -> shards.of(group).value(key)).join();
     }
 
-    private Node<Boolean> node(GroupId group) {
+    private RaftNode<Boolean> node(GroupId group) {
         return host.node(group).orElseThrow(() -> new NotHereException(group));
     }
 

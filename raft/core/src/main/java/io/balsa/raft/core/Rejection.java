@@ -30,4 +30,7 @@ public sealed interface Rejection {
     /// The leader's disk has stalled. Reads still work, and writes resume when it recovers or
     /// another member leads.
     record DiskStalled() implements Rejection {}
+
+    /// The logs on the host have reached their limit, and this group's is above its share.
+    record LogFull() implements Rejection {}
 }

@@ -2,6 +2,7 @@ package io.balsa.raft.micrometer;
 
 import io.balsa.raft.HostStatus;
 import io.balsa.raft.RaftHost;
+import io.balsa.raft.host.RunningHost;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.metrics.RaftCounters;
 import io.micrometer.core.instrument.Clock;
@@ -31,6 +32,14 @@ public final class HostMeters implements MeterBinder {
                             "Replicas that were stopped or have failed",
                             HostStatus::stopped),
                     new StatusValue(
+                            "not.applying",
+                            "Running replicas whose state machine does not keep up",
+                            HostStatus::notApplying),
+                    new StatusValue(
+                            "log.bytes",
+                            "Used part of the budget for the log",
+                            HostStatus::logBytes),
+                    new StatusValue(
                             "leaders", "Replicas that lead their group", HostStatus::leaders),
                     new StatusValue(
                             "leaderless",
@@ -46,7 +55,7 @@ public final class HostMeters implements MeterBinder {
                             "Live hosts, including this one",
                             status -> status.liveHosts().size()));
 
-    private final RaftHost<?> host;
+    private final RunningHost<?> host;
     private final Tags tags;
     private @Nullable Sample sample;
 
@@ -56,7 +65,7 @@ public final class HostMeters implements MeterBinder {
 
     /// @param tags tags for every meter
     public HostMeters(RaftHost<?> host, Tags tags) {
-        this.host = host;
+        this.host = (RunningHost<?>) host;
         this.tags = tags;
     }
 

@@ -2,6 +2,7 @@ package io.balsa.raft.micrometer;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.RaftNode;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.RaftState.FollowerStatus;
 import io.balsa.raft.RaftState.SnapshotTransfer;
@@ -70,8 +71,8 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
     private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
     /// @param tags tags for every meter, for example the name of the group
-    public RaftMeters(Node<?> node, Tags tags) {
-        this.node = node;
+    public RaftMeters(RaftNode<?> node, Tags tags) {
+        this.node = (Node<?>) node;
         this.tags = tags.and("member", node.state().member().toString());
     }
 
@@ -134,7 +135,7 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
             meters.add(new FollowerMeter(multiGauge(registry, value), value));
         }
         var seen = new Seen(meters);
-        subscriptions.add(node.watchGroup(state -> seen.show(state.followers().keySet())));
+        subscriptions.add(node.listen(state -> seen.show(state.followers().keySet())));
     }
 
     private MultiGauge multiGauge(MeterRegistry registry, FollowerValue value) {

@@ -174,7 +174,7 @@ class RaftMetersTest {
         node.await().role(Role.Leader.class, LONG).join();
         try (var _ = start(TWO, null)) {
             node.membership().addLearner(TWO, "nowhere", false).join();
-            node.membership().awaitCaughtUp(TWO, 0, LONG, _ -> {}).join();
+            node.membership().awaitCaughtUp(TWO, 0, LONG).join();
             node.await().until("the gauges", _ -> isShown(TWO), LONG).join();
 
             node.await().until("it counts", state -> counts(state, TWO), LONG).join();

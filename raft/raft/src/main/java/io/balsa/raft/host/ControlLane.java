@@ -2,9 +2,11 @@ package io.balsa.raft.host;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.failedFuture;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftException;
+import io.balsa.raft.node.runtime.Callbacks;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
 
@@ -16,16 +18,18 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.BooleanSupplier;
 
-/// Runs the operations that start, stop and delete replicas. They may block on the disk, and may
-/// continue asynchronously. Those of one group run one after the other.
+/// Runs the operations that start, stop and delete replicas. They may block on the disk, but run no
+/// application code, and may continue asynchronously. Those of one group run one after the other.
 final class ControlLane {
     private final NodeRuntime runtime;
     private final Lane lane;
-    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+    private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
 
     /// For each group with an operation in progress, the operations that wait for it.
     private final Map<GroupId, Queue<Runnable>> waiting = new HashMap<>();
@@ -44,8 +48,21 @@ final class ControlLane {
         lane = runtime.lane("control", this::run);
     }
 
-    /// Operations wait until this is called.
-    void start() {
+    /// Runs the operations on the caller's thread while any `isAwaited`, unless none advances for
+    /// `nanos`. The lane then takes over.
+    void start(BooleanSupplier isAwaited, long nanos) {
+        try {
+            for (var task = tasks.poll();
+                    task != null;
+                    task =
+                            isAwaited.getAsBoolean()
+                                    ? tasks.poll(nanos, NANOSECONDS)
+                                    : tasks.poll()) {
+                task.run();
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
         isStarted = true;
         lane.wake();
     }
@@ -97,7 +114,7 @@ final class ControlLane {
         if (failure == null) {
             result.complete(value);
         } else {
-            result.completeExceptionally(failure);
+            result.completeExceptionally(Callbacks.unwrapped(failure));
         }
     }
 

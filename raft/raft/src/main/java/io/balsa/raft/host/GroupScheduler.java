@@ -105,7 +105,7 @@ final class GroupScheduler {
         lane.wakeAt(timers.isEmpty() ? NEVER : timers.first().timerAt);
     }
 
-    /// See [io.balsa.raft.node.Hosting#lingerNanos].
+    /// See [io.balsa.raft.node.hosting.Hosting#lingerNanos].
     long lingerNanos() {
         return Math.max(0, (long) averageRuns - CALM_RUNS_MAX) * LINGER_NANOS_PER_RUN;
     }

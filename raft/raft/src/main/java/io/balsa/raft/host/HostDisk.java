@@ -3,6 +3,7 @@ package io.balsa.raft.host;
 import io.balsa.raft.log.disk.Disk;
 
 import java.io.IOException;
+import java.nio.file.Path;
 
 /// The directories of a host. The simulator replaces them.
 public interface HostDisk {
@@ -11,4 +12,7 @@ public interface HostDisk {
 
     /// Durably deletes a directory, if it exists.
     void delete(String name) throws IOException;
+
+    /// The path of a directory that its user creates. [#delete] deletes it too.
+    Path path(String name) throws IOException;
 }

@@ -1,16 +1,23 @@
 package io.balsa.raft.host;
 
+import io.balsa.raft.GroupId;
+import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateMachines;
 import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
 import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.SnapshotOptions;
 import io.balsa.raft.node.runtime.NodeRuntime;
 import io.balsa.raft.node.runtime.OpenResources;
 
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 
@@ -25,7 +32,8 @@ public record HostSetup<R>(
         HostOptions options,
         GroupSettings groups,
         Environment environment,
-        StateMachines<R> machines) {
+        StateMachines<R> machines,
+        Customizer<R> customizer) {
 
     public HostSetup {
         if (!hosts.containsKey(ReplicaIds.checkHost(id))) {
@@ -35,6 +43,11 @@ public record HostSetup<R>(
         hosts.keySet().forEach(ReplicaIds::checkHost);
     }
 
+    /// Changes the setup of each replica that starts.
+    public interface Customizer<R> {
+        RaftSetup<R> apply(RaftSetup<R> setup) throws IOException;
+    }
+
     /// See [RaftSetup]. The rate and the number of snapshot transfers are limited for all groups
     /// together.
     public record GroupSettings(
@@ -42,7 +55,26 @@ public record HostSetup<R>(
             Limits limits,
             NodeLimits nodeLimits,
             ProtocolOptions options,
-            SnapshotOptions snapshots) {}
+            SnapshotOptions snapshots) {
+        public <R> RaftSetup<R> setup(
+                MemberId member,
+                GroupId group,
+                @Nullable Membership bootstrap,
+                RaftSetup.Environment environment,
+                StateMachine<R> machine) {
+            return new RaftSetup<>(
+                    member,
+                    group,
+                    timing,
+                    limits,
+                    nodeLimits,
+                    options,
+                    snapshots,
+                    bootstrap,
+                    environment,
+                    machine);
+        }
+    }
 
     /// The disk, the network and the threads of a host. The simulator replaces these.
     ///

@@ -2,6 +2,7 @@ package io.balsa.raft.host;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.core.Timing;
@@ -12,6 +13,7 @@ import io.balsa.raft.node.runtime.Lane;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +32,7 @@ import java.util.stream.Collectors;
 /// so a round is limited in size, and the next waits until the counts reflect it. Small differences
 /// are tolerated, because a transfer interrupts its group's writes. Rounds run on the balancer's
 /// lane.
-public final class LeaderBalancer {
+final class LeaderBalancer {
     private static final int TRANSFERS_PER_ROUND_MAX = 256;
 
     /// Leader counts may differ by one, or by this fraction.
@@ -39,21 +41,26 @@ public final class LeaderBalancer {
     /// A drain fails after this many maximum election timeouts without progress.
     private static final int DRAIN_TIMEOUT_ELECTIONS = 10;
 
+    private static final int GROUPS_NAMED_MAX = 10;
+
     private final HostSetup<?> setup;
     private final Shared shared;
     private final Replicas<?> replicas;
     private final Timing timing;
     private final Lane lane;
+    private final QuorumCheck quorums;
     private final Queue<CompletableFuture<Void>> drains = new ConcurrentLinkedQueue<>();
     private volatile boolean isDraining;
     private volatile RaftException.@Nullable Stopped end;
 
-    /// The fewest leaders during the pending drains, and when they fail unless that decreases.
-    private int leadersMin = Integer.MAX_VALUE;
+    /// The fewest leaders and groups without a quorum during the pending drains, and when they fail
+    /// unless that decreases.
+    private int obstaclesMin = Integer.MAX_VALUE;
 
     private long drainExpiry;
 
-    LeaderBalancer(HostSetup<?> setup, Shared shared, Replicas<?> replicas) {
+    LeaderBalancer(HostSetup<?> setup, Shared shared, Replicas<?> replicas, long incarnation) {
+        quorums = new QuorumCheck(shared, replicas, incarnation);
         this.setup = setup;
         this.shared = shared;
         this.replicas = replicas;
@@ -65,9 +72,10 @@ public final class LeaderBalancer {
         lane.wake();
     }
 
-    public CompletableFuture<Void> drain() {
+    CompletableFuture<Void> drain() {
         var drained = new CompletableFuture<Void>();
         isDraining = true;
+        quorums.reset();
         drains.add(drained);
         lane.wake();
         if (end != null) {
@@ -76,7 +84,7 @@ public final class LeaderBalancer {
         return drained;
     }
 
-    public void undrain() {
+    void undrain() {
         isDraining = false;
         endDrains(new CancellationException("the host was undrained"));
     }
@@ -88,7 +96,7 @@ public final class LeaderBalancer {
 
     private void run() {
         var now = shared.runtime().now();
-        var isCalm = shared.elections().waiting() == 0 && shared.creations().waiting() == 0;
+        var isCalm = !shared.host().hasWaitingElections() && shared.creations().waiting() == 0;
         if (isDraining || (setup.options().balancesLeaders() && isCalm)) {
             new Round(now).run();
         }
@@ -97,21 +105,48 @@ public final class LeaderBalancer {
     }
 
     private void pollDrains(long now) {
-        var leaders = shared.leaders().get();
         if (drains.isEmpty()) {
-            leadersMin = Integer.MAX_VALUE;
-        } else if (leaders == 0) {
+            obstaclesMin = Integer.MAX_VALUE;
+            return;
+        }
+        var leaders = shared.leaders().get();
+        if (leaders > 0) {
+            quorums.reset();
+        }
+        var lacking = quorums.poll();
+        if (leaders + lacking.size() == 0) {
             endDrains(null);
-        } else if (leaders < leadersMin) {
-            leadersMin = leaders;
+        } else if (leaders + lacking.size() < obstaclesMin) {
+            obstaclesMin = leaders + lacking.size();
             drainExpiry = now + DRAIN_TIMEOUT_ELECTIONS * timing.electionMaxNanos();
         } else if (now >= drainExpiry) {
-            leadersMin = Integer.MAX_VALUE;
-            endDrains(
-                    new RaftException.TimedOut(
-                            ("host %s still leads %d groups: they need an up-to-date voter on"
-                                            + " another live host that is not drained")
-                                    .formatted(setup.id(), leaders)));
+            obstaclesMin = Integer.MAX_VALUE;
+            endDrains(new RaftException.TimedOut(obstacle(leaders, lacking)));
+        }
+    }
+
+    private String obstacle(int leaders, List<GroupId> lacking) {
+        var groups =
+                leaders == 0
+                        ? lacking.stream()
+                        : replicas.running().stream()
+                                .filter(replica -> replica.state().isLeader())
+                                .map(Replica::group);
+        var problem =
+                leaders == 0
+                        ? "is needed for the quorum of " + lacking.size()
+                        : "still leads " + leaders;
+        return "host %s %s groups, such as %s: they need more voters that work, on live hosts that are not drained"
+                .formatted(
+                        setup.id(),
+                        problem,
+                        groups.limit(GROUPS_NAMED_MAX).map(GroupId::value).toList());
+    }
+
+    /// Handles a message of another host's [QuorumCheck].
+    void receive(MemberId host, byte kind, ByteBuffer bytes) {
+        if (kind == QuorumCheck.RESPONSE || (kind == QuorumCheck.REQUEST && !isDraining)) {
+            quorums.receive(host, kind, bytes);
         }
     }
 
@@ -190,6 +225,7 @@ public final class LeaderBalancer {
 
         private static boolean canLead(FollowerProgress follower) {
             return follower.counts()
+                    && follower.applies()
                     && follower.phase() == FollowerProgress.Phase.REPLICATING
                     && follower.disk() == DiskState.WRITABLE;
         }

@@ -2,8 +2,8 @@ package io.balsa.raft.host;
 
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.Hosting;
 import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.node.hosting.Liveness;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +21,7 @@ import java.util.TreeSet;
 ///
 /// Silence is counted in this host's own pings rather than in time, so a host that was paused does
 /// not conclude that all others have failed.
-public final class Peers {
+final class Peers {
     /// The maximum number of hosts that are learned from pings and memberships.
     private static final int HOSTS_MAX = 1_024;
 
@@ -34,14 +34,14 @@ public final class Peers {
     private final SortedMap<MemberId, String> addresses;
     private final SortedMap<MemberId, LiveHost> live = new TreeMap<>();
     private long pingsSent;
-    private long lastSession = Hosting.Liveness.DOWN;
+    private long lastSession = Liveness.DOWN;
     private volatile Sessions sessions;
 
     /// @param firstHeard the number of pings that this host had sent when the session began
     /// @param lastHeard the same when `ping` arrived
     private record LiveHost(long session, Ping ping, long firstHeard, long lastHeard) {}
 
-    private record Sessions(Map<MemberId, Long> byHost) implements Hosting.Liveness {
+    private record Sessions(Map<MemberId, Long> byHost) implements Liveness {
         @Override
         public long session(MemberId member) {
             return byHost.getOrDefault(ReplicaIds.hostOf(member), DOWN);
@@ -62,13 +62,13 @@ public final class Peers {
 
     // ---- Addresses ----
 
-    public synchronized void add(MemberId host, String address) {
+    synchronized void add(MemberId host, String address) {
         if (!address.equals(addresses.put(host, address))) {
             link.members(new TreeMap<>(addresses));
         }
     }
 
-    public synchronized void remove(MemberId host) {
+    synchronized void remove(MemberId host) {
         if (!host.equals(self) && addresses.remove(host) != null) {
             link.members(new TreeMap<>(addresses));
         }
@@ -95,7 +95,7 @@ public final class Peers {
 
     // ---- Liveness ----
 
-    Hosting.Liveness liveness() {
+    Liveness liveness() {
         return sessions;
     }
 

@@ -18,16 +18,23 @@ record Ping(long incarnation, int leaders, int priority, String address) {
     /// The priority of a host that takes no leaders.
     static final int DRAINING = -1;
 
-    private static final int FIXED_BYTES = Long.BYTES + 2 * Integer.BYTES + Short.BYTES;
+    /// The first byte of a ping, among the messages between hosts.
+    static final byte KIND = 0;
+
+    private static final int FIXED_BYTES = 1 + Long.BYTES + 2 * Integer.BYTES + Short.BYTES;
 
     PeerMessage encode() {
         var text = address.getBytes(StandardCharsets.UTF_8);
         var bytes = ByteBuffer.allocate(FIXED_BYTES + text.length);
-        bytes.putLong(incarnation).putInt(leaders).putInt(priority).putShort((short) text.length);
+        bytes.put(KIND)
+                .putLong(incarnation)
+                .putInt(leaders)
+                .putInt(priority)
+                .putShort((short) text.length);
         return new PeerMessage.Application(bytes.put(text).flip());
     }
 
-    /// Null if `bytes` is not a ping. A later version may append to it.
+    /// Reads what follows [#KIND]; null if it is no ping. A later version may append to it.
     static @Nullable Ping decode(ByteBuffer bytes) {
         try {
             var incarnation = bytes.getLong();

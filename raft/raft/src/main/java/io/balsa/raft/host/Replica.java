@@ -4,18 +4,17 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftState;
+import io.balsa.raft.Subscription;
 import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.Hosting;
 import io.balsa.raft.node.Node;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.hosting.MemoryBudget;
-import io.balsa.raft.node.hosting.Permits;
-import io.balsa.raft.node.hosting.RateLimiter;
+import io.balsa.raft.node.hosting.Hosting;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
@@ -25,20 +24,21 @@ import org.slf4j.Logger;
 import org.slf4j.MDC;
 
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /// One member on a host, from its start to its stop. It gives the member its share of the host's
 /// threads, link and budgets.
-public final class Replica<R> implements Hosting {
+final class Replica<R> implements Hosting.Owner {
     private final GroupId group;
     private final MemberId member;
     private final Shared shared;
     private final Consumer<Replica<R>> onRemoved;
-    private final MemoryBudget.Account memory;
-    private final Permits.Permit electionPermit;
-    private final Permits.Permit retryPermit;
+    private final Hosting hosting;
+    private final Map<Object, Subscription> subscriptions = new ConcurrentHashMap<>(0);
     private final Logger logger;
     private final GroupLink link = new GroupLink();
     private final InitialVoters initialVoters = new InitialVoters();
@@ -63,9 +63,7 @@ public final class Replica<R> implements Hosting {
         this.member = member;
         this.shared = shared;
         this.onRemoved = onRemoved;
-        memory = shared.memory().openAccount();
-        electionPermit = shared.elections().permit(this::expediteLoop);
-        retryPermit = shared.electionRetries().permit(this::expediteLoop);
+        hosting = new Hosting(shared.host(), this);
         logger = new GroupLogger(group);
     }
 
@@ -77,11 +75,11 @@ public final class Replica<R> implements Hosting {
                 new GroupTransport(),
                 random,
                 Observer.NONE,
-                this);
+                hosting);
     }
 
-    void start(RaftSetup<R> setup) {
-        node = Node.start(setup);
+    void start(RaftSetup<R> setup, EntryId applied) {
+        node = Node.start(setup, applied);
         var membership = node().state().effective();
         if (membership.index() == 1) {
             var _ = initialVoters.accept(membership.membership().voters());
@@ -92,10 +90,25 @@ public final class Replica<R> implements Hosting {
         return initialVoters;
     }
 
-    /// Returns what the member held. Call it after the member has stopped.
+    Hosting hosting() {
+        return hosting;
+    }
+
+    /// Call it after the member has stopped.
     void onStopped() {
-        memory.close();
         setLeader(false);
+    }
+
+    /// Subscribes once for each `key`.
+    void listen(Object key, Consumer<RaftState> listener) {
+        subscriptions.computeIfAbsent(key, absent -> node().listen(listener));
+    }
+
+    void unlisten(Object key) {
+        var subscription = subscriptions.remove(key);
+        if (subscription != null) {
+            subscription.close();
+        }
     }
 
     GroupId group() {
@@ -106,7 +119,7 @@ public final class Replica<R> implements Hosting {
         return member;
     }
 
-    public Node<R> node() {
+    Node<R> node() {
         return requireNonNull(node, "only a replica that has started is visible");
     }
 
@@ -190,43 +203,13 @@ public final class Replica<R> implements Hosting {
     // ---- For the member ----
 
     @Override
-    public Liveness liveness() {
-        return shared.peers().liveness();
-    }
-
-    @Override
-    public Permits.Permit electionPermit() {
-        return electionPermit;
-    }
-
-    @Override
-    public Permits.Permit retryPermit() {
-        return retryPermit;
-    }
-
-    @Override
-    public Permits transfers() {
-        return shared.transfers();
-    }
-
-    @Override
-    public RateLimiter transferRate() {
-        return shared.transferRate();
-    }
-
-    @Override
-    public MemoryBudget.Account memory() {
-        return memory;
-    }
-
-    @Override
-    public long lingerNanos() {
-        return shared.scheduler().lingerNanos();
-    }
-
-    @Override
-    public Logger logger() {
+    public Logger logger(Logger usual) {
         return logger;
+    }
+
+    @Override
+    public void onPermit() {
+        expediteLoop();
     }
 
     @Override
@@ -265,8 +248,11 @@ public final class Replica<R> implements Hosting {
         }
 
         private void runForGroup(Runnable task) {
-            try (var _ = MDC.putCloseable("group", Long.toString(group.value()))) {
+            MDC.put("group", Long.toString(group.value()));
+            try {
                 task.run();
+            } finally {
+                MDC.remove("group");
             }
         }
 
@@ -281,6 +267,11 @@ public final class Replica<R> implements Hosting {
         @Override
         public void callBack(Runnable completion) {
             shared.runtime().callBack(completion);
+        }
+
+        @Override
+        public void execute(Runnable code) {
+            shared.runtime().execute(() -> runForGroup(code));
         }
     }
 

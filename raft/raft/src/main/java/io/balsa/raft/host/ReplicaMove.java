@@ -25,8 +25,15 @@ import java.util.stream.Stream;
 
 /// Replaces a group's voter on host `from` by one on host `to`, which is at `address`.
 ///
+/// @param from null to remove none
+/// @param to null to add none
 /// @param pause the time between attempts
-record ReplicaMove(Node<?> node, MemberId from, MemberId to, String address, Duration pause) {
+record ReplicaMove(
+        Node<?> node,
+        @Nullable MemberId from,
+        @Nullable MemberId to,
+        String address,
+        Duration pause) {
 
     private static final int ATTEMPTS_MAX = 20;
 
@@ -50,13 +57,15 @@ record ReplicaMove(Node<?> node, MemberId from, MemberId to, String address, Dur
     /// Uses the member's timer, which also ends when it stops.
     private CompletableFuture<RaftState> afterPause() {
         return node.await()
-                .until("the next attempt", _ -> false, pause)
+                .onLoop("the next attempt", _ -> false, pause)
                 .exceptionally(_ -> node.state());
     }
 
     private static boolean isTransient(@Nullable Throwable failure) {
         if (failure instanceof RaftException.ChangeRejected rejected) {
-            return !(rejected.reason() instanceof ChangeRejection.CancelledByRemoval);
+            return !(rejected.reason() instanceof ChangeRejection.CancelledByRemoval
+                    || rejected.reason() instanceof ChangeRejection.NoMajorityLeft
+                    || rejected.reason() instanceof ChangeRejection.EmptyMembership);
         }
         return failure instanceof RaftException.NoLeader
                 || failure instanceof RaftException.OutcomeUnknown;
@@ -75,24 +84,36 @@ record ReplicaMove(Node<?> node, MemberId from, MemberId to, String address, Dur
             return failedFuture(
                     new RaftException.OutcomeUnknown("a membership change is in progress"));
         }
-        var leaving = memberOn(from, membership);
-        var joining = memberOn(to, membership);
-        if (!membership.isVoter(leaving) && membership.isVoter(joining)) {
+        var leaving = from == null ? null : memberOn(from, membership);
+        var joining = to == null ? null : memberOn(to, membership);
+        if (joining == null && leaving != null && membership.learners().contains(leaving)) {
+            return node.membership().remove(leaving).thenAccept(removed -> {});
+        }
+        var mustLeave = leaving != null && membership.isVoter(leaving);
+        var mustJoin = joining != null && !membership.isVoter(joining);
+        if (!mustLeave && !mustJoin) {
             return completedFuture(null);
         }
-        if (!membership.isVoter(leaving) || membership.isVoter(joining)) {
+        if (leaving != null && joining != null && mustLeave != mustJoin) {
             throw new IllegalStateException(
-                    "cannot move a voter from host %s to host %s: the voters are %s"
-                            .formatted(from, to, membership.voters()));
+                    "cannot move a voter from host %s to host %s: the voters are on the hosts %s"
+                            .formatted(
+                                    from,
+                                    to,
+                                    membership.voters().stream().map(ReplicaIds::hostOf).toList()));
         }
         var voters = new TreeMap<>(membership.addresses());
-        voters.keySet().retainAll(membership.voters());
-        voters.remove(leaving);
-        voters.put(joining, address);
-        return node.membership()
-                .change(new MembershipChange.ReplaceVoters(voters, false), current.id())
-                .<Void>thenApply(_ -> null)
-                .exceptionallyCompose(failure -> rollBack(joining, failure));
+        voters.keySet().removeIf(member -> !membership.isVoter(member) || member.equals(leaving));
+        if (joining != null) {
+            voters.put(joining, address);
+        }
+        var changed =
+                node.membership()
+                        .change(new MembershipChange.ReplaceVoters(voters, false), current.id())
+                        .thenAccept(reached -> {});
+        return joining == null
+                ? changed
+                : changed.exceptionallyCompose(failure -> rollBack(joining, failure));
     }
 
     /// Removes a learner that does not respond. The next move to its host uses a new id.
@@ -103,7 +124,7 @@ record ReplicaMove(Node<?> node, MemberId from, MemberId to, String address, Dur
         }
         var unresponsive =
                 new RaftException.TimedOut(
-                        "the new replica on host %s does not respond: check that host, then retry"
+                        "the new replica on host %s has failed or does not respond: see that host's log, then retry"
                                 .formatted(to));
         return node.membership()
                 .change(new MembershipChange.RemoveLearners(new TreeSet<>(Set.of(learner))))
@@ -132,6 +153,6 @@ record ReplicaMove(Node<?> node, MemberId from, MemberId to, String address, Dur
         var state = node.state();
         return ReplicaIds.hostOf(state.member()).equals(from)
                 && state.membershipStatus() == MembershipStatus.REMOVED
-                && state.membership().isVoter(memberOn(to, state.membership()));
+                && (to == null || state.membership().isVoter(memberOn(to, state.membership())));
     }
 }

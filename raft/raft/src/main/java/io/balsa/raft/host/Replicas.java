@@ -1,21 +1,30 @@
 package io.balsa.raft.host;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.balsa.raft.Checkpointing;
 import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftHost;
+import io.balsa.raft.RaftNode;
+import io.balsa.raft.RaftState;
 import io.balsa.raft.StateMachine;
+import io.balsa.raft.Subscription;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.shared.SharedLog;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.Node;
+import io.balsa.raft.model.Membership;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.metrics.RaftCounters;
+import io.balsa.raft.node.runtime.Callbacks;
 import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.raft.node.snapshot.SnapshotArchive;
 import io.balsa.raft.spi.CorruptLogException;
 
 import org.jspecify.annotations.Nullable;
@@ -23,16 +32,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The replicas of a host: finds, creates, stops and deletes them, and delivers their messages.
@@ -43,7 +55,8 @@ import java.util.stream.Stream;
 /// until a leader has caught it up.
 ///
 /// **Threads.** Replicas are added and removed on the [ControlLane] only. Any thread may look them
-/// up.
+/// up. The application's [StateMachines] are called on other threads, and a replica neither starts
+/// nor is deleted while its last state machine is still in use.
 ///
 /// **Corruption.** A repair discards the replica's log, which may be the only one, and the corrupt
 /// snapshot may have the only copy of the membership. So a corrupt replica stays stopped and
@@ -51,7 +64,10 @@ import java.util.stream.Stream;
 ///
 /// **Crashes.** A deletion begins with its tombstone, and is repeated after a crash until the
 /// tombstone says that it has finished. Only then can the next replica of the group start.
-public final class Replicas<R> {
+final class Replicas<R> {
+    /// How long opening and closing the host wait for the application's code.
+    private static final long APPLICATION_NANOS_MAX = 5_000_000_000L;
+
     private static final Logger LOG = LoggerFactory.getLogger(RaftHost.class);
 
     private final HostSetup<R> setup;
@@ -72,7 +88,23 @@ public final class Replicas<R> {
     /// The counters of the replicas that have stopped. Guarded by this object's lock.
     private RaftCounters retiredCounters = RaftCounters.sum(List.of());
 
+    private final Map<GroupId, Throwable> failures = new ConcurrentHashMap<>();
+
+    /// The state machines that no replica has taken yet, and those that are not closed yet.
+    private final Map<GroupId, CompletableFuture<Opened<R>>> opening = new ConcurrentHashMap<>();
+
+    private final Map<GroupId, CompletableFuture<Void>> closing = new ConcurrentHashMap<>();
+
+    /// By a key of their own. Guarded by this object's lock.
+    private final Map<Object, Consumer<RaftState>> listeners = new LinkedHashMap<>();
+
     private record Running<R>(Replica<R> replica, StateMachine<R> machine) {}
+
+    /// @param own as the application has made it
+    private record Opened<R>(StateMachine<R> own, Machine<R> machine, EntryId applied) {}
+
+    /// The first state and membership of a new group.
+    record Seed(Path snapshot, Membership membership) {}
 
     Replicas(HostSetup<R> setup, Shared shared, SharedLog log) throws IOException {
         this.setup = setup;
@@ -88,23 +120,23 @@ public final class Replicas<R> {
         for (var id : log.groups()) {
             var group = new GroupId(id);
             if (!tombstones.isUnfinished(group)) {
-                try {
-                    open(group);
-                } catch (IOException | RuntimeException | Error e) {
-                    LOG.error("group {}: cannot start its replica: {}", id, e.getMessage(), e);
-                }
+                stopped.add(group);
+                inBackground(
+                        group,
+                        "start its replica",
+                        () -> open(group, null).thenAccept(started -> {}));
             }
         }
         for (var group : tombstones.unfinished()) {
             inBackground(group, "delete its replica", () -> finishDeletion(group));
         }
-        control.start();
+        control.start(() -> !opening.isEmpty(), APPLICATION_NANOS_MAX);
     }
 
     // ---- On any thread ----
 
     /// Null if the group has no running replica here.
-    public @Nullable Replica<R> running(GroupId group) {
+    @Nullable Replica<R> running(GroupId group) {
         var found = running.get(group);
         return found == null ? null : found.replica();
     }
@@ -117,6 +149,22 @@ public final class Replicas<R> {
         return stopped.size();
     }
 
+    Map<GroupId, Throwable> failures() {
+        return Map.copyOf(failures);
+    }
+
+    synchronized Subscription listen(Consumer<RaftState> listener) {
+        var key = new Object();
+        listeners.put(key, listener);
+        running().forEach(replica -> replica.listen(key, listener));
+        return () -> unlisten(key);
+    }
+
+    private synchronized void unlisten(Object key) {
+        listeners.remove(key);
+        running().forEach(replica -> replica.unlisten(key));
+    }
+
     public List<GroupId> groups() {
         return Stream.concat(running.keySet().stream(), stopped.stream())
                 .distinct()
@@ -124,7 +172,7 @@ public final class Replicas<R> {
                 .toList();
     }
 
-    public synchronized RaftCounters counters() {
+    synchronized RaftCounters counters() {
         var all = new ArrayList<>(List.of(retiredCounters));
         running().forEach(replica -> all.add(replica.node().counters()));
         return RaftCounters.sum(all);
@@ -170,7 +218,7 @@ public final class Replicas<R> {
     }
 
     /// The running replica of a new or existing group.
-    CompletableFuture<Replica<R>> create(GroupId group) {
+    CompletableFuture<Replica<R>> create(GroupId group, @Nullable Seed seed) {
         return control.submit(
                 group,
                 () -> {
@@ -180,11 +228,16 @@ public final class Replicas<R> {
                                                 + " or create a group with a new id")
                                         .formatted(group.value(), setup.id()));
                     }
-                    return completedFuture(ensureRunning(group));
+                    if (seed != null && exists(group)) {
+                        throw new IllegalStateException(
+                                "group %d exists: create a group from a snapshot with a new id"
+                                        .formatted(group.value()));
+                    }
+                    return ensureRunning(group, seed);
                 });
     }
 
-    public CompletableFuture<Node<R>> start(GroupId group) {
+    CompletableFuture<RaftNode<R>> start(GroupId group) {
         return control.submit(
                 group,
                 () -> {
@@ -193,17 +246,17 @@ public final class Replicas<R> {
                                 "host %s has no replica of group %d: create it first"
                                         .formatted(setup.id(), group.value()));
                     }
-                    return completedFuture(ensureRunning(group).node());
+                    return ensureRunning(group, null).thenApply(Replica::node);
                 });
     }
 
-    public CompletableFuture<Void> stop(GroupId group) {
+    CompletableFuture<Void> stop(GroupId group) {
         return control.submit(group, () -> shutDown(group));
     }
 
     /// The group's first message to this host may still be on its way, so it gets a tombstone even
     /// if it has never had a replica here.
-    public CompletableFuture<Void> delete(GroupId group) {
+    CompletableFuture<Void> delete(GroupId group) {
         return control.submit(
                 group,
                 () ->
@@ -227,12 +280,13 @@ public final class Replicas<R> {
         var _ =
                 control.submit(group, operation)
                         .whenComplete((_, failure) -> {
-                            var cause =
-                                    failure instanceof CompletionException
-                                            ? failure.getCause()
-                                            : failure;
-                            if (cause != null && !(cause instanceof RaftException.Stopped)) {
-                                LOG.error("group {}: cannot {}", group.value(), what, cause);
+                            if (failure != null && !(failure instanceof RaftException.Stopped)) {
+                                LOG.error(
+                                        "group {}: cannot {}: {}",
+                                        group.value(),
+                                        what,
+                                        failure.getMessage(),
+                                        failure);
                             }
                         });
     }
@@ -263,11 +317,10 @@ public final class Replicas<R> {
         if (corrupt.contains(routed.group())) {
             repair(routed.group());
         }
-        ensureRunning(routed.group()).receive(routed);
-        return completedFuture(null);
+        return ensureRunning(routed.group(), null).thenAccept(replica -> replica.receive(routed));
     }
 
-    private Replica<R> ensureRunning(GroupId group) throws IOException {
+    private CompletableFuture<Replica<R>> ensureRunning(GroupId group, @Nullable Seed seed) {
         var replica = running(group);
         if (replica != null && replica.node().termination().isDone()) {
             onStopped(replica);
@@ -278,31 +331,110 @@ public final class Replicas<R> {
                     "host %s has reached its limit of %d groups (groupsMax)"
                             .formatted(setup.id(), setup.options().groupsMax()));
         }
-        return replica == null ? open(group) : replica;
+        return replica == null ? open(group, seed) : completedFuture(replica);
     }
 
-    /// If this fails, the group counts as stopped.
-    private Replica<R> open(GroupId group) throws IOException {
+    /// If this fails, the group counts as stopped, unless it was to begin with a seed.
+    private CompletableFuture<Replica<R>> open(GroupId group, @Nullable Seed seed) {
         stopped.add(group);
+        failures.remove(group);
+        var opened = afterClose(group, "StateMachines.open", () -> openMachine(group, seed));
+        opening.put(group, opened);
+        return control.after(opened, () -> completedFuture(start(group, opened.resultNow())))
+                .whenComplete((started, failure) -> {
+                    opening.remove(group);
+                    if (failure != null && seed != null && opened.isCompletedExceptionally()) {
+                        stopped.remove(group);
+                    } else if (failure != null) {
+                        failures.put(group, Callbacks.unwrapped(failure));
+                    }
+                });
+    }
+
+    /// Calls the application once the group's last state machine is closed.
+    private <T> CompletableFuture<T> afterClose(GroupId group, String name, Callable<T> code) {
+        return closing.getOrDefault(group, completedFuture(null))
+                .thenCompose(closed -> Callbacks.callAside(shared.runtime()::execute, name, code));
+    }
+
+    private Opened<R> openMachine(GroupId group, @Nullable Seed seed) throws Exception {
+        var disk = setup.environment().disk();
+        var own = requireNonNull(setup.machines().open(group), "a state machine");
+        Callbacks.clearInterrupt();
+        try {
+            var machine =
+                    Machine.of(
+                            own,
+                            own instanceof Checkpointing
+                                    ? disk.path(machineDirectory(group))
+                                    : null);
+            if (seed != null) {
+                try (var store = DiskSnapshots.open(disk.directory(snapshotDirectory(group)))) {
+                    SnapshotArchive.read(seed.snapshot, seed.membership, store, machine.files());
+                }
+            }
+            return new Opened<>(own, machine, machine.applied());
+        } catch (IOException | RuntimeException failure) {
+            closeMachine(group, own, completedFuture(null));
+            throw failure;
+        }
+    }
+
+    private Replica<R> start(GroupId group, Opened<R> opened) throws IOException {
+        opening.remove(group);
         var replica = new Replica<R>(group, tombstones.memberOf(group), shared, this::onRemoved);
         try (var parts = new OpenResources()) {
             var stores = parts.add(openStores(group));
-            var machine = setup.machines().open(group);
-            AutoCloseable closer = () -> setup.machines().close(group, machine);
-            parts.add(closer);
             var environment = replica.environment(stores, random.split());
-            replica.start(setup.machines().configure(setupOf(replica, environment, machine)));
+            replica.start(
+                    setup.customizer()
+                            .apply(
+                                    setup.groups()
+                                            .setup(
+                                                    replica.member(),
+                                                    group,
+                                                    null,
+                                                    environment,
+                                                    opened.machine)),
+                    opened.applied);
             parts.release(stores);
-            parts.release(closer);
-            running.put(group, new Running<>(replica, machine));
+        } catch (IOException | RuntimeException failure) {
+            replica.hosting().close();
+            closeMachine(group, opened.own, completedFuture(null));
+            throw failure;
         }
-        stopped.remove(group);
+        synchronized (this) {
+            running.put(group, new Running<>(replica, opened.own));
+            stopped.remove(group);
+            listeners.forEach(replica::listen);
+        }
         replica.wakeLoop(); // In case the liveness has changed meanwhile.
-        var _ =
+        var unused =
                 replica.node()
                         .termination()
-                        .whenComplete((_, _) -> control.execute(() -> onStopped(replica)));
+                        .whenComplete((stop, failure) -> control.execute(() -> onStopped(replica)));
         return replica;
+    }
+
+    private void closeMachine(
+            GroupId group, StateMachine<R> machine, CompletableFuture<Void> released) {
+        var closed = new CompletableFuture<Void>();
+        closing.put(group, closed);
+        var unused =
+                released.thenCompose(idle ->
+                                Callbacks.runAside(
+                                        shared.runtime()::execute,
+                                        () -> setup.machines().close(group, machine)))
+                        .whenComplete((done, failure) -> {
+                            if (failure != null) {
+                                LOG.warn(
+                                        "group {}: cannot close its state machine",
+                                        group.value(),
+                                        Callbacks.unwrapped(failure));
+                            }
+                            closing.remove(group, closed);
+                            closed.complete(null);
+                        });
     }
 
     private MemberStores openStores(GroupId group) throws IOException {
@@ -329,20 +461,8 @@ public final class Replicas<R> {
         return "snapshots/" + group.value();
     }
 
-    private RaftSetup<R> setupOf(
-            Replica<R> replica, RaftSetup.Environment environment, StateMachine<R> machine) {
-        var settings = setup.groups();
-        return new RaftSetup<>(
-                replica.member(),
-                replica.group(),
-                settings.timing(),
-                settings.limits(),
-                settings.nodeLimits(),
-                settings.options(),
-                settings.snapshots(),
-                null,
-                environment,
-                machine);
+    private static String machineDirectory(GroupId group) {
+        return "machines/" + group.value();
     }
 
     private CompletableFuture<Void> shutDown(GroupId group) {
@@ -356,7 +476,9 @@ public final class Replicas<R> {
                 replica.node().shutdown(timeout).exceptionally(_ -> null),
                 () -> {
                     onStopped(replica);
-                    return completedFuture(null);
+                    return replica.node().released().isDone()
+                            ? closing.getOrDefault(group, completedFuture(null))
+                            : completedFuture(null);
                 });
     }
 
@@ -373,11 +495,11 @@ public final class Replicas<R> {
             retiredCounters = RaftCounters.sum(List.of(retiredCounters, replica.node().counters()));
         }
         replica.onStopped();
-        try {
-            setup.machines().close(group, entry.machine());
-        } catch (IOException | RuntimeException | Error e) {
-            LOG.warn("group {}: cannot close its state machine", group.value(), e);
+        var failure = replica.node().failure().getNow(null);
+        if (failure != null) {
+            failures.put(group, failure);
         }
+        closeMachine(group, entry.machine(), replica.node().released());
     }
 
     /// Deletes the group's replica, and retires all ids up to `member`.
@@ -397,8 +519,17 @@ public final class Replicas<R> {
             return completedFuture(null);
         }
         stopped.remove(group);
+        failures.remove(group);
+        var deleted =
+                afterClose(
+                        group,
+                        "StateMachines.delete",
+                        () -> {
+                            setup.machines().delete(group);
+                            return true;
+                        });
         return control.after(
-                ControlLane.attempt(() -> deleteData(group)),
+                control.after(deleted, () -> deleteData(group)),
                 () -> {
                     tombstones.finish(group);
                     LOG.info("group {}: deleted its replica on host {}", group.value(), setup.id());
@@ -407,7 +538,7 @@ public final class Replicas<R> {
     }
 
     private CompletableFuture<Void> deleteData(GroupId group) throws IOException {
-        setup.machines().delete(group);
+        setup.environment().disk().delete(machineDirectory(group));
         setup.environment().disk().delete(snapshotDirectory(group));
         var logDeleted = new CompletableFuture<Void>();
         log.delete(
@@ -425,10 +556,23 @@ public final class Replicas<R> {
     /// Stops all replicas.
     void close(RaftException.Stopped reason) {
         control.close(reason);
-        for (var replica : running()) {
-            replica.node().close();
-            replica.node().termination().exceptionally(_ -> null).join();
+        var all = running();
+        all.forEach(replica -> replica.node().stop());
+        var closed = new ArrayList<CompletableFuture<Void>>();
+        for (var replica : all) {
+            Callbacks.await(replica.node().termination(), Long.MAX_VALUE);
+            var isReleased = replica.node().released().isDone();
             onStopped(replica);
+            if (isReleased) {
+                closed.add(closing.getOrDefault(replica.group(), completedFuture(null)));
+            }
         }
+        opening.forEach((group, opened) -> {
+            var unused =
+                    opened.thenAccept(late -> closeMachine(group, late.own, completedFuture(null)));
+        });
+        Callbacks.await(
+                CompletableFuture.allOf(closed.toArray(CompletableFuture<?>[]::new)),
+                APPLICATION_NANOS_MAX);
     }
 }

@@ -7,38 +7,47 @@ import io.balsa.raft.GroupId;
 import io.balsa.raft.HostStatus;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftHost;
+import io.balsa.raft.RaftNode;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.Subscription;
 import io.balsa.raft.log.shared.SharedLog;
 import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.node.Hosting;
-import io.balsa.raft.node.Node;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.node.hosting.Liveness;
+import io.balsa.raft.node.metrics.RaftCounters;
+import io.balsa.raft.node.runtime.Callbacks;
 import io.balsa.raft.node.runtime.FailFastRuntime;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
+import io.balsa.raft.transport.PeerAddress;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// The implementation behind [RaftHost]: wires up what the groups share, and starts and stops it.
 ///
 /// **Link.** A host joins its transport once. The messages of all groups travel on that link as
-/// [PeerMessage.Routed], so the transport batches them per host. The only other message is the
-/// [Ping].
+/// [PeerMessage.Routed], so the transport batches them per host. The only other messages are the
+/// [Ping] and those of a [QuorumCheck].
 ///
 /// **Lanes.** Besides those of its replicas, a host has five: `groups` runs the event loops, `log`
 /// writes and syncs for all groups, `control` starts and stops replicas, `peers` sends pings and
@@ -46,7 +55,7 @@ import java.util.function.Supplier;
 ///
 /// **Failures.** A replica that fails stops alone. If the shared log fails, the whole host stops,
 /// so that the other hosts notice and replace its quiescent leaders too.
-public final class RunningHost<R> {
+public final class RunningHost<R> implements RaftHost<R> {
     /// The id under which hosts join the transport.
     private static final GroupId HOSTS = new GroupId(0);
 
@@ -64,12 +73,13 @@ public final class RunningHost<R> {
     private final long incarnation;
     private final AtomicBoolean isClosing = new AtomicBoolean();
     private final CompletableFuture<Void> termination = new CompletableFuture<>();
-    private volatile @Nullable Thread stoppingThread;
+
     private volatile boolean isListening;
 
     // On the peers lane.
     private long pingAt = Long.MIN_VALUE;
-    private Hosting.Liveness announced;
+    private long compactAt = Long.MIN_VALUE;
+    private Liveness announced;
 
     private RunningHost(HostSetup<R> setup, SharedLog log) throws IOException {
         this.setup = setup;
@@ -84,9 +94,12 @@ public final class RunningHost<R> {
         shared = Shared.of(setup, runtime, link, new Peers(setup, link, peersLane::wake));
         announced = shared.peers().liveness();
         replicas = new Replicas<>(setup, shared, log);
-        balancer = new LeaderBalancer(setup, shared, replicas);
+        balancer = new LeaderBalancer(setup, shared, replicas, incarnation);
     }
 
+    /// Starts the replicas that it finds. One that cannot start is logged, and stays stopped.
+    ///
+    /// @throws IOException if the log cannot be opened
     public static <R> RunningHost<R> open(HostSetup<R> setup) throws IOException {
         try {
             return start(setup);
@@ -112,34 +125,101 @@ public final class RunningHost<R> {
         return host;
     }
 
-    public Replicas<R> replicas() {
-        return replicas;
-    }
-
-    public LeaderBalancer balancer() {
-        return balancer;
-    }
-
-    public Peers peers() {
+    private Peers peers() {
         return shared.peers();
     }
 
+    /// The sums of the counters of all replicas that have run since this host started.
+    public RaftCounters counters() {
+        return replicas.counters();
+    }
+
+    @Override
+    public Optional<RaftNode<R>> node(GroupId group) {
+        return Optional.ofNullable(replicas.running(group)).map(Replica::node);
+    }
+
+    @Override
+    public List<GroupId> groups() {
+        return replicas.groups();
+    }
+
+    @Override
+    public Subscription listen(Consumer<RaftState> listener) {
+        return replicas.listen(listener);
+    }
+
+    @Override
     public HostStatus status() {
         var running = replicas.running();
         var stopped = replicas.stoppedCount();
         return new HostStatus(
                 running.size() + stopped,
                 stopped,
+                (int)
+                        running.stream()
+                                .filter(replica ->
+                                        replica.state().apply() != RaftState.ApplyState.APPLYING)
+                                .count(),
                 shared.leaders().get(),
                 (int) running.stream().filter(replica -> replica.state().leader() == null).count(),
                 (int) running.stream().filter(Replica::isQuiescent).count(),
-                shared.memory().bytes(),
+                shared.host().memoryBytes(),
+                shared.host().logBytes(),
+                replicas.failures(),
                 peers().liveHosts());
     }
 
     // ---- Operations ----
 
-    public CompletableFuture<Node<R>> create(GroupId group, Set<MemberId> hosts) {
+    @Override
+    public CompletableFuture<RaftNode<R>> start(GroupId group) {
+        return replicas.start(group);
+    }
+
+    @Override
+    public CompletableFuture<Void> stop(GroupId group) {
+        return replicas.stop(group);
+    }
+
+    @Override
+    public CompletableFuture<Void> delete(GroupId group) {
+        return replicas.delete(group);
+    }
+
+    @Override
+    public CompletableFuture<Void> drain() {
+        return balancer.drain();
+    }
+
+    @Override
+    public void undrain() {
+        balancer.undrain();
+    }
+
+    @Override
+    public void addHost(MemberId host, String address) {
+        peers().add(ReplicaIds.checkHost(host), PeerAddress.parse(address).toString());
+    }
+
+    @Override
+    public void removeHost(MemberId host) {
+        peers().remove(host);
+    }
+
+    @Override
+    public CompletableFuture<RaftNode<R>> create(GroupId group, Set<MemberId> hosts) {
+        return Callbacks.detach(createFrom(null, group, hosts), runtime);
+    }
+
+    @Override
+    public CompletableFuture<RaftNode<R>> create(
+            GroupId group, Set<MemberId> hosts, Path snapshot) {
+        return Callbacks.detach(createFrom(snapshot, group, hosts), runtime);
+    }
+
+    private CompletableFuture<RaftNode<R>> createFrom(
+            @Nullable Path snapshot, GroupId group, Set<MemberId> hosts) {
         var voters = new TreeMap<MemberId, String>();
         try {
             hosts.forEach(host -> voters.put(host, peers().addressOf(host)));
@@ -152,10 +232,10 @@ public final class RunningHost<R> {
                             "create group %d on one of its hosts %s, not on host %s"
                                     .formatted(group.value(), voters.keySet(), setup.id())));
         }
-        Supplier<CompletableFuture<Node<R>>> creation =
-                () ->
-                        replicas.create(group)
-                                .thenCompose(it -> bootstrap(it, Membership.ofVoters(voters)));
+        var first = Membership.ofVoters(voters);
+        var seed = snapshot == null ? null : new Replicas.Seed(snapshot, first);
+        Supplier<CompletableFuture<RaftNode<R>>> creation =
+                () -> replicas.create(group, seed).thenCompose(it -> bootstrap(it, first));
         var existing = replicas.running(group);
         return existing != null && existing.state().lastEntry().index() > 0
                 ? creation.get()
@@ -164,7 +244,8 @@ public final class RunningHost<R> {
 
     /// A new group campaigns at once, so creations are paced like elections. That also leaves the
     /// control lane free for the replicas that other hosts' new groups need.
-    private CompletableFuture<Node<R>> withPermit(Supplier<CompletableFuture<Node<R>>> creation) {
+    private CompletableFuture<RaftNode<R>> withPermit(
+            Supplier<CompletableFuture<RaftNode<R>>> creation) {
         var granted = new CompletableFuture<Void>();
         var permit =
                 shared.creations().permit(() -> runtime.callBack(() -> granted.complete(null)));
@@ -179,8 +260,8 @@ public final class RunningHost<R> {
         return created;
     }
 
-    private CompletableFuture<Node<R>> bootstrap(Replica<R> replica, Membership first) {
-        var node = replica.node();
+    private CompletableFuture<RaftNode<R>> bootstrap(Replica<R> replica, Membership first) {
+        RaftNode<R> node = replica.node();
         var state = node.state();
         var initialVoters = replica.initialVoters();
         var hasChanged = state.effective().index() > 1 || !replica.member().equals(setup.id());
@@ -207,7 +288,23 @@ public final class RunningHost<R> {
                                 : failedFuture(failure));
     }
 
+    @Override
     public CompletableFuture<Void> move(GroupId group, MemberId from, MemberId to) {
+        return replace(group, from, to);
+    }
+
+    @Override
+    public CompletableFuture<Void> addReplica(GroupId group, MemberId to) {
+        return replace(group, null, to);
+    }
+
+    @Override
+    public CompletableFuture<Void> removeReplica(GroupId group, MemberId from) {
+        return replace(group, from, null);
+    }
+
+    private CompletableFuture<Void> replace(
+            GroupId group, @Nullable MemberId from, @Nullable MemberId to) {
         var replica = replicas.running(group);
         if (isClosing.get()) {
             return failedFuture(stopped());
@@ -220,7 +317,9 @@ public final class RunningHost<R> {
         }
         try {
             var pause = Duration.ofNanos(setup.groups().timing().electionMinNanos() / 2);
-            return new ReplicaMove(replica.node(), from, to, peers().addressOf(to), pause).run();
+            var address = to == null ? "" : peers().addressOf(to);
+            return Callbacks.detach(
+                    new ReplicaMove(replica.node(), from, to, address, pause).run(), runtime);
         } catch (IllegalArgumentException unknown) {
             return failedFuture(unknown);
         }
@@ -254,7 +353,20 @@ public final class RunningHost<R> {
             announced = liveness;
             wakeReplicas();
         }
+        if (now >= compactAt) {
+            compactAt = now + setup.groups().timing().electionMinNanos();
+            wakeLongLogs();
+        }
         peersLane.wakeAt(pingAt);
+    }
+
+    /// An idle group's share of the log shrinks as other groups write.
+    private void wakeLongLogs() {
+        if (shared.host().hasLongLogs()) {
+            replicas.running().stream()
+                    .filter(replica -> replica.hosting().isLogLong())
+                    .forEach(Replica::wakeLoop);
+        }
     }
 
     /// In random order, so that the hosts that survive a failure campaign for different groups.
@@ -276,19 +388,21 @@ public final class RunningHost<R> {
         }
     }
 
+    @Override
     public CompletableFuture<Void> termination() {
-        return termination;
+        return Callbacks.detach(termination, runtime);
     }
 
+    /// It stops on another thread, because the caller's may be interrupted.
+    @Override
     public void close() {
         if (isClosing.compareAndSet(false, true)) {
-            stop();
-            termination.complete(null);
+            runtime.callBack(() -> {
+                stop();
+                termination.complete(null);
+            });
         }
-        // Stopping the replicas runs the application's callbacks, which may call this again.
-        if (!Thread.currentThread().equals(stoppingThread)) {
-            termination.exceptionally(_ -> null).join();
-        }
+        Callbacks.await(termination, Long.MAX_VALUE);
     }
 
     private RaftException.Stopped stopped() {
@@ -296,7 +410,7 @@ public final class RunningHost<R> {
     }
 
     private void stop() {
-        stoppingThread = Thread.currentThread();
+
         var reason = stopped();
         isListening = false;
         shared.link().close();
@@ -320,9 +434,12 @@ public final class RunningHost<R> {
                     replicas.receive(routed);
                 }
             } else if (message instanceof PeerMessage.Application(var content)) {
-                var ping = Ping.decode(content);
+                var kind = content.hasRemaining() ? content.get() : -1;
+                var ping = kind == Ping.KIND ? Ping.decode(content) : null;
                 if (ping != null) {
                     peers().onPing(host, ping);
+                } else {
+                    balancer.receive(host, kind, content);
                 }
             }
         }

@@ -1,9 +1,8 @@
 package io.balsa.raft.host;
 
 import io.balsa.raft.node.PeerTransport;
-import io.balsa.raft.node.hosting.MemoryBudget;
+import io.balsa.raft.node.hosting.Host;
 import io.balsa.raft.node.hosting.Permits;
-import io.balsa.raft.node.hosting.RateLimiter;
 import io.balsa.raft.node.runtime.NodeRuntime;
 
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,29 +16,27 @@ record Shared(
         GroupScheduler scheduler,
         PeerTransport.Link link,
         Peers peers,
-        Permits elections,
-        Permits electionRetries,
+        Host host,
         Permits creations,
-        Permits transfers,
-        RateLimiter transferRate,
-        MemoryBudget memory,
         AtomicInteger leaders) {
-    private static final int ELECTIONS_PER_RETRY = 4;
-
     static Shared of(
             HostSetup<?> setup, NodeRuntime runtime, PeerTransport.Link link, Peers peers) {
-        var transfer = setup.groups().snapshots().transfer();
+        var options = setup.options();
+        var scheduler = new GroupScheduler(runtime);
+        var host =
+                new Host(
+                        options.memoryBytesMax(),
+                        options.logBytesMax(),
+                        options.electionsMax(),
+                        peers::liveness,
+                        scheduler::lingerNanos);
         return new Shared(
                 runtime,
-                new GroupScheduler(runtime),
+                scheduler,
                 link,
                 peers,
-                new Permits(setup.options().electionsMax()),
-                new Permits(Math.ceilDiv(setup.options().electionsMax(), ELECTIONS_PER_RETRY)),
-                new Permits(setup.options().electionsMax()),
-                new Permits(transfer.transfersMax()),
-                new RateLimiter(transfer.bytesPerSecondMax(), transfer.windowBytes()),
-                new MemoryBudget(setup.options().memoryBytesMax()),
+                host,
+                new Permits(options.electionsMax()),
                 new AtomicInteger());
     }
 }

@@ -1,7 +1,6 @@
 package io.balsa.raft.host;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
-
+import io.balsa.raft.node.runtime.ElasticPool;
 import io.balsa.raft.node.runtime.ExecutorRuntime;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
@@ -9,46 +8,42 @@ import io.balsa.raft.node.runtime.ThreadRuntime;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 
-/// A fixed number of threads for the lanes of any number of groups. Each kind of work has its own
-/// pool, so that a long snapshot or a blocking listener delays no command. Within a pool, lanes run
-/// in the order in which they were woken.
+/// A few threads for the lanes of any number of groups.
+///
+/// Each kind of work has its own pool, so that a long snapshot delays no command, and no thread
+/// that runs application code reads the log. Within a pool, lanes run in the order in which they
+/// were woken. One that blocks is given a thread of its own ([ElasticPool]).
 public final class SharedThreads implements NodeRuntime, AutoCloseable {
     private final ThreadRuntime dedicated;
     private final ScheduledThreadPoolExecutor timers;
-    private final List<ThreadPoolExecutor> pools = new ArrayList<>();
+    private final List<ElasticPool> pools = new ArrayList<>();
     private final ExecutorRuntime apply;
-    private final ExecutorRuntime catchUp;
+    private final ExecutorRuntime logReads;
     private final ExecutorRuntime snapshots;
-    private final ExecutorRuntime listeners;
+    private final ExecutorRuntime callbacks;
 
     /// @param name the prefix of the threads' names
     public SharedThreads(String name, int applyThreads) {
         dedicated = new ThreadRuntime(name);
-        timers = new ScheduledThreadPoolExecutor(1, threads(name + "-timer-"), new DiscardPolicy());
+        timers =
+                new ScheduledThreadPoolExecutor(
+                        1,
+                        Thread.ofPlatform().name(name + "-timer").daemon(true).factory(),
+                        new DiscardPolicy());
         timers.setRemoveOnCancelPolicy(true);
         apply = pool(name + "-apply-", applyThreads);
-        catchUp = pool(name + "-catch-up-", 2);
-        snapshots = pool(name + "-snapshot-", 2);
-        listeners = pool(name + "-watch-", 2);
+        logReads = pool(name + "-read-", 1);
+        snapshots = pool(name + "-snapshot-", 3);
+        callbacks = pool(name + "-callback-", 2);
     }
 
     private ExecutorRuntime pool(String name, int size) {
-        var queue = new LinkedBlockingQueue<Runnable>();
-        var pool =
-                new ThreadPoolExecutor(
-                        size, size, 0, SECONDS, queue, threads(name), new DiscardPolicy());
+        var pool = new ElasticPool(name, size, timers);
         pools.add(pool);
         return new ExecutorRuntime(pool, timers);
-    }
-
-    private static ThreadFactory threads(String name) {
-        return Thread.ofPlatform().name(name, 1).daemon(true).factory();
     }
 
     @Override
@@ -62,9 +57,9 @@ public final class SharedThreads implements NodeRuntime, AutoCloseable {
         NodeRuntime runtime =
                 switch (name) {
                     case "apply" -> apply;
-                    case "read", "transfer" -> catchUp;
-                    case "snapshot" -> snapshots;
-                    case "watch" -> listeners;
+                    case "read" -> logReads;
+                    case "snapshot", "transfer" -> snapshots;
+                    case "watch" -> callbacks;
                     default -> dedicated;
                 };
         return runtime.lane(name, task);
@@ -76,8 +71,13 @@ public final class SharedThreads implements NodeRuntime, AutoCloseable {
     }
 
     @Override
+    public void execute(Runnable code) {
+        callbacks.executor().execute(code);
+    }
+
+    @Override
     public void close() {
         timers.shutdownNow();
-        pools.forEach(ThreadPoolExecutor::shutdown);
+        pools.forEach(ElasticPool::close);
     }
 }

@@ -10,6 +10,9 @@ import io.balsa.raft.log.snapshot.CheckedSnapshotStore;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
+import io.balsa.raft.node.hosting.Host;
+import io.balsa.raft.node.hosting.Hosting;
+import io.balsa.raft.node.machine.CheckedStateMachine;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.NodeRuntime;
 import io.balsa.raft.spi.LogStore;
@@ -46,7 +49,7 @@ public record RaftSetup<R>(
     ///   which keeps its whole log
     /// @param transport shared by all groups in the process
     /// @param random for election timeouts, and for numbers that must not repeat after a restart
-    /// @param hosting null unless the member is one of many on a `RaftHost`
+    /// @param hosting its share of its host
     public record Environment(
             NodeRuntime runtime,
             LogStore store,
@@ -54,8 +57,8 @@ public record RaftSetup<R>(
             PeerTransport transport,
             RandomGenerator random,
             Observer observer,
-            @Nullable Hosting hosting) {
-        /// An environment without a host.
+            Hosting hosting) {
+        /// The environment of the only member on a new host.
         public Environment(
                 NodeRuntime runtime,
                 LogStore store,
@@ -63,7 +66,14 @@ public record RaftSetup<R>(
                 PeerTransport transport,
                 RandomGenerator random,
                 Observer observer) {
-            this(runtime, store, snapshots, transport, random, observer, null);
+            this(
+                    runtime,
+                    store,
+                    snapshots,
+                    transport,
+                    random,
+                    observer,
+                    new Hosting(Host.ofOneGroup(), new Hosting.Owner() {}));
         }
 
         /// An environment without snapshots.
@@ -91,9 +101,9 @@ public record RaftSetup<R>(
                     hosting);
         }
 
-        /// The logger for events that an operator should see. On a host, it names the group.
-        public Logger logger(Logger standalone) {
-            return hosting == null ? standalone : hosting.logger();
+        /// The logger for events that an operator should see. With many groups, it names the group.
+        public Logger logger(Logger usual) {
+            return hosting.owner().logger(usual);
         }
     }
 
@@ -180,6 +190,11 @@ public record RaftSetup<R>(
                 snapshots,
                 environment.checked(),
                 new CheckedStateMachine<>(machine));
+    }
+
+    /// Returns a copy with a different state machine.
+    public RaftSetup<R> withMachine(StateMachine<R> machine) {
+        return with(nodeLimits, options, snapshots, environment, machine);
     }
 
     /// Returns a copy with a different environment.

@@ -13,14 +13,14 @@ import java.util.function.Function;
 /// Waits until everything that the group had committed is applied: retries a linearizable read
 /// until a leader confirms it (Raft thesis §6.4).
 final class ReadBarrier {
-    private final Await await;
+    private final NodeAwait await;
     private final RaftSetup<?> setup;
     private final Function<Duration, CompletableFuture<RaftState>> read;
     private final CompletableFuture<RaftState> future = new CompletableFuture<>();
 
     /// @param read runs a linearizable read of the member's state, with the given timeout
     ReadBarrier(
-            Await await,
+            NodeAwait await,
             RaftSetup<?> setup,
             Function<Duration, CompletableFuture<RaftState>> read) {
         this.await = await;
@@ -32,7 +32,7 @@ final class ReadBarrier {
         var timeoutNanos = Nanos.of(timeout);
         var deadline = Nanos.after(now(), timeoutNanos);
         var limit =
-                await.until(
+                await.onLoop(
                         "this member to apply what the group has committed",
                         _ -> future.isDone(),
                         timeout);
@@ -69,7 +69,7 @@ final class ReadBarrier {
     private void retry(long deadline) {
         var pause = Duration.ofNanos(setup.timing().heartbeatNanos());
         var _ =
-                await.until("the retry delay", _ -> false, pause)
+                await.onLoop("the retry delay", _ -> false, pause)
                         .whenComplete((_, failure) -> {
                             if (failure.getClass() == RaftException.TimedOut.class
                                     && !future.isDone()) {

@@ -20,9 +20,8 @@ public record SnapshotPolicy(long entriesMax, long bytesMax, long periodNanos) {
     public static final SnapshotPolicy DEFAULT =
             new SnapshotPolicy(100_000, 256L << 20, Long.MAX_VALUE);
 
-    private static final long LARGE_BYTES = 256L << 20;
+    private static final long LARGE_BYTES = 1 << 20;
     private static final long EXPANSION_FACTOR = 4;
-    private static final long DELAY_FACTOR_MAX = 10;
 
     public SnapshotPolicy {
         if (entriesMax <= 0 || bytesMax <= 0 || periodNanos <= 0) {
@@ -49,14 +48,10 @@ public record SnapshotPolicy(long entriesMax, long bytesMax, long periodNanos) {
         return entries >= entriesMax || bytes >= bytesMax;
     }
 
-    /// Whether a full snapshot is due, given the size of the last one.
-    ///
-    /// One of more than 256 MiB is deferred until the log is a quarter of its size (Raft thesis
-    /// §5.1.2), but at most to ten times the thresholds. Otherwise a large state would be rewritten
-    /// continuously.
-    public boolean isFullSnapshotDue(long entries, long bytes, long wholeBytes) {
-        return wholeBytes <= LARGE_BYTES
-                || bytes >= wholeBytes / EXPANSION_FACTOR
-                || isReached(entries / DELAY_FACTOR_MAX, bytes / DELAY_FACTOR_MAX);
+    /// Whether a full snapshot is due, given the size of the last one. One of more than 1 MiB is
+    /// deferred until the log is a quarter of its size (Raft thesis §5.1.2). So snapshots write at
+    /// most four times as much as the log does.
+    public static boolean isFullSnapshotDue(long bytes, long wholeBytes) {
+        return wholeBytes <= LARGE_BYTES || bytes >= wholeBytes / EXPANSION_FACTOR;
     }
 }

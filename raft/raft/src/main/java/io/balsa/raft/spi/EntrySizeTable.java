@@ -9,7 +9,7 @@ import java.util.List;
 /// The payload size of every entry in the log. It takes four bytes for each, in chunks, so that a
 /// long log is never copied. Not thread-safe.
 public final class EntrySizeTable {
-    private static final int CHUNK_SHIFT = 12;
+    private static final int CHUNK_SHIFT = 9;
     private static final int CHUNK_ENTRIES = 1 << CHUNK_SHIFT;
 
     /// The first chunk doubles from this size, because a process may have thousands of short logs.
@@ -19,6 +19,7 @@ public final class EntrySizeTable {
     private long origin;
     private long firstIndex;
     private long nextIndex;
+    private long bytes;
 
     /// An empty table for a log whose first entry is at `firstIndex`.
     public EntrySizeTable(long firstIndex) {
@@ -47,12 +48,15 @@ public final class EntrySizeTable {
         }
         chunk[offset] = payloadBytes;
         nextIndex++;
+        bytes += payloadBytes;
     }
 
     /// Removes the entries after `index`.
     public void truncateAfter(long index) {
         check(index >= firstIndex - 1, "purged entries are not truncated");
-        nextIndex = Math.min(nextIndex, index + 1);
+        for (; nextIndex > index + 1; nextIndex--) {
+            bytes -= bytesAt(nextIndex - 1);
+        }
         var needed = (int) ((nextIndex - origin + CHUNK_ENTRIES - 1) >> CHUNK_SHIFT);
         while (chunks.size() > needed) {
             chunks.removeLast();
@@ -62,7 +66,9 @@ public final class EntrySizeTable {
     /// Removes the entries up to `index`, inclusive, which were purged.
     public void purgeThrough(long index) {
         check(index < nextIndex, "only entries in the log are purged");
-        firstIndex = Math.max(firstIndex, index + 1);
+        for (; firstIndex <= index; firstIndex++) {
+            bytes -= bytesAt(firstIndex);
+        }
         var unused = (int) ((firstIndex - origin) >> CHUNK_SHIFT);
         if (unused > 0) {
             chunks.subList(0, Math.min(unused, chunks.size())).clear();
@@ -73,6 +79,7 @@ public final class EntrySizeTable {
     /// Removes everything. The next entry follows `lastIndex`.
     public void reset(long lastIndex) {
         chunks.clear();
+        bytes = 0;
         origin = lastIndex + 1;
         firstIndex = origin;
         nextIndex = origin;
@@ -80,5 +87,15 @@ public final class EntrySizeTable {
 
     public long lastIndex() {
         return nextIndex - 1;
+    }
+
+    /// The number of entries.
+    public long entries() {
+        return nextIndex - firstIndex;
+    }
+
+    /// The total size of their payloads.
+    public long bytes() {
+        return bytes;
     }
 }

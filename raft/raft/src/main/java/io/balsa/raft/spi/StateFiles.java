@@ -1,6 +1,10 @@
 package io.balsa.raft.spi;
 
+import io.balsa.raft.Snapshotting;
+import io.balsa.raft.model.EntryId;
+
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -13,7 +17,7 @@ import java.util.List;
 ///
 /// Implementations must be thread-safe: transfers run concurrently with commands and snapshots.
 public interface StateFiles {
-    /// The most that one [Trigger#readFile] may ask for.
+    /// The most that one [#read] for a repair asks for.
     int BLOCK_BYTES_MAX = 64 << 10;
 
     /// The longest name of a file, in UTF-8.
@@ -26,16 +30,26 @@ public interface StateFiles {
     /// @param bytes the size of the file
     record File(String name, long bytes) {}
 
-    /// Names the files that this member's latest snapshot needs, and keeps them readable until the
-    /// result is closed. They may also hold later state. Several results may be open at once.
+    /// A state machine with such files. [io.balsa.raft.Checkpointing] is simpler, and implements
+    /// all of this.
+    interface Owner extends Snapshotting {
+        /// Called once, at the start.
+        StateFiles files();
+    }
+
+    /// Names the files that a snapshot needs, and keeps them readable until the result is closed.
+    /// They may also hold later state. Several results may be open at once.
     ///
     /// The state machine has reached that snapshot: it has stored or restored it or, if it was
     /// received while the log still had its entries, applied those.
-    Outgoing open() throws IOException;
+    ///
+    /// @param last the last entry of the snapshot, which is this member's latest
+    /// @param snapshot what was written for it
+    Outgoing open(EntryId last, InputStream snapshot) throws IOException;
 
-    /// Serves another member, which repairs a file ([Trigger#readFile]) or cannot get it from its
-    /// leader: fills `target` from `position` on, until it is full or the file ends. The other
-    /// member verifies the content.
+    /// Serves another member, which repairs a file or cannot get it from its leader: fills `target`
+    /// from `position` on, until it is full or the file ends. The other member verifies the
+    /// content.
     ///
     /// @param file comes from another member, so validate it before using it as a path
     /// @throws IOException if there is no such file, or it cannot be read
@@ -74,7 +88,7 @@ public interface StateFiles {
         ///   then closed and started again
         void write(File file, ByteBuffer bytes) throws IOException;
 
-        /// Makes all files durable. From then on, even after a crash, [StateMachine#restore] must
+        /// Makes all files durable. From then on, even after a crash, [Snapshotting#restore] must
         /// succeed both with the sender's snapshot and with this member's latest one.
         void finish() throws IOException;
 

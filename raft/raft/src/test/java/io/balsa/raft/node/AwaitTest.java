@@ -121,13 +121,13 @@ class AwaitTest {
     void rejectsMoreThanTheLimit() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             var responses = new ArrayList<CompletableFuture<RaftState>>();
-            for (var i = 0; i <= Await.WAITING_MAX; i++) {
+            for (var i = 0; i <= NodeAwait.WAITING_MAX; i++) {
                 responses.add(group.node(1).await().leader(MemberId.of(9), SECOND));
             }
 
             assertThat(responses.removeLast().exceptionNow())
                     .isInstanceOf(RaftException.Overloaded.class)
-                    .hasMessageContaining("waitsMax = " + Await.WAITING_MAX);
+                    .hasMessageContaining("waitsMax = " + NodeAwait.WAITING_MAX);
             runtime.run();
             assertThat(responses).noneMatch(CompletableFuture::isDone);
 

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.Supplier;
 
 /// Checks applications that block in callbacks: they may stall themselves, and get a warning.
 class BlockingCallbacksTest {
@@ -66,7 +66,7 @@ class BlockingCallbacksTest {
             var node = group.leader();
             var lenient = RequestOptions.DEFAULT.withTimeout(LocalGroup.LONG);
             for (var consistency : Consistency.values()) {
-                Supplier<Boolean> query =
+                Callable<Boolean> query =
                         () ->
                                 fails(node.propose(UTF_8.encode("x")))
                                         && fails(node.read(consistency, () -> 1));
@@ -109,7 +109,13 @@ class BlockingCallbacksTest {
         var environment = new ManualRuntime().environment(new MemoryLog());
         var setup =
                 RaftSetup.of(MemberId.of(1), ManualClockGroup.TIMING, null, environment, machine);
-        var applier = new Applier<>(setup, RestoredState.of(setup).state(), null, _ -> {});
+        var applier =
+                new Applier<>(
+                        setup,
+                        RestoredState.of(setup, EntryId.NONE).state(),
+                        null,
+                        Runnable::run,
+                        _ -> {});
         var watch = new ApplyMonitor(MemberId.of(1), applier, lines);
         watch.poll(0);
         var command = new Entry(new EntryId(1, 1), Entry.Kind.COMMAND, UTF_8.encode("x"));

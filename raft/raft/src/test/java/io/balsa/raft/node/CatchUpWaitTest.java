@@ -7,12 +7,10 @@ import io.balsa.raft.RaftState;
 import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipChange;
-import io.balsa.raft.node.GroupMembership.CatchUpProgress;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -22,11 +20,9 @@ class CatchUpWaitTest {
     private static final MemberId LEARNER = MemberId.of(4);
 
     @AutoClose private final ManualClockGroup group = new ManualClockGroup(3, 4);
-    private final List<CatchUpProgress> steps = new ArrayList<>();
 
     private CompletableFuture<RaftState> await(int at, MemberId member) {
-        var caughtUp =
-                group.node(at).membership().awaitCaughtUp(member, 0, LocalGroup.LONG, steps::add);
+        var caughtUp = group.node(at).membership().awaitCaughtUp(member, 0, LocalGroup.LONG);
         group.run();
         return caughtUp;
     }
@@ -36,7 +32,6 @@ class CatchUpWaitTest {
         group.write(1, "missed");
         var caughtUp = await(1, LEARNER);
         assertThat(caughtUp).isNotDone();
-        assertThat(steps).extracting(CatchUpProgress::lagEntries).containsExactly(1L);
         return caughtUp;
     }
 
@@ -53,7 +48,6 @@ class CatchUpWaitTest {
         group.pass(10 * ManualClockGroup.TIMING.heartbeatNanos());
 
         assertThat(caughtUp).isCompleted();
-        assertThat(steps).extracting(CatchUpProgress::lagEntries).containsExactly(1L, 0L);
     }
 
     @Test

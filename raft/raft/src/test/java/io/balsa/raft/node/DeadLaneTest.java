@@ -41,20 +41,6 @@ class DeadLaneTest {
     }
 
     @Test
-    void stopsWhenTheListenerLaneFails() {
-        try (var group = LocalGroup.of(1)) {
-            var node = group.leader();
-
-            var _ =
-                    node.watch(state -> {
-                        throw noMemory;
-                    });
-
-            assertEnded(node);
-        }
-    }
-
-    @Test
     void stopsWhenAnyLaneFails() {
         var runtime = new ManualRuntime();
         var failures = new ArrayList<Throwable>();

@@ -16,11 +16,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.nio.ByteBuffer;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 
 /// Reads with [RequestOptions#readingOn]. The test's thread is the reader.
 class DirectReadsTest {
@@ -28,7 +29,7 @@ class DirectReadsTest {
     private final LocalGroup group = LocalGroup.of(1);
     private final Node<Integer> node = group.leader();
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
-    private final RequestOptions here = RequestOptions.DEFAULT.readingOn(tasks::add);
+    private final Executor here = tasks::add;
 
     @AfterEach
     void end() {
@@ -79,7 +80,8 @@ class DirectReadsTest {
                                     LockSupport.parkNanos(50_000);
                                     return applied.size() == before;
                                 },
-                                RequestOptions.DEFAULT.readingOn(reader));
+                                RequestOptions.DEFAULT,
+                                reader);
                 node.propose(ByteBuffer.allocate(1)).get(60, SECONDS);
                 assertThat(isSteady.get(60, SECONDS)).isTrue();
             }
@@ -101,7 +103,9 @@ class DirectReadsTest {
         var runtime = new ManualRuntime();
         try (var alone = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             runtime.pass(LocalGroup.LONG.toNanos());
-            var read = alone.node(1).read(Consistency.LOCAL, () -> "read", here);
+            var read =
+                    alone.node(1)
+                            .read(Consistency.LOCAL, () -> "read", RequestOptions.DEFAULT, here);
             assertThat(tasks).hasSize(1);
 
             runtime.pass(2 * NodeLimits.DEFAULT.requestTimeoutNanos());
@@ -115,20 +119,16 @@ class DirectReadsTest {
         var ended = Executors.newSingleThreadExecutor();
         ended.close();
 
-        var read =
-                node.read(
-                        Consistency.LINEARIZABLE,
-                        () -> "read",
-                        RequestOptions.DEFAULT.readingOn(ended));
+        var read = node.read(Consistency.LINEARIZABLE, () -> "read", RequestOptions.DEFAULT, ended);
 
         assertThat(read.get(60, SECONDS)).isEqualTo("read");
     }
 
     /// A read that waits for the reader.
-    private <T> CompletableFuture<T> submitRead(Consistency consistency, Supplier<T> query) {
+    private <T> CompletableFuture<T> submitRead(Consistency consistency, Callable<T> query) {
         CompletableFuture<T> read;
         do {
-            read = node.read(consistency, query, here);
+            read = node.read(consistency, query, RequestOptions.DEFAULT, here);
             while (!read.isDone() && tasks.isEmpty()) {
                 LockSupport.parkNanos(50_000);
             }

@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.Applied;
-import io.balsa.raft.DivergedException;
+import io.balsa.raft.Digesting;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.StateMachine;
@@ -54,7 +54,7 @@ class DivergenceTest {
     private LogStore logOfTheLast = new MemoryLog();
 
     /// Keeps a hash of all commands. A faulty one skips some of them.
-    private static final class Hash implements StateMachine<Integer> {
+    private static final class Hash implements StateMachine<Integer>, Digesting {
         private final boolean isOutOfOrder;
         private final boolean isSummedUp;
         private int hash;

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.Applied;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftState;
+import io.balsa.raft.Snapshotting;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
 import io.balsa.raft.core.ProtocolOptions;
@@ -149,7 +150,7 @@ final class DurableGroup implements AutoCloseable {
     }
 
     /// Remembers every command. The test can delay the writing of a snapshot.
-    static final class Words implements StateMachine<Integer> {
+    static final class Words implements StateMachine<Integer>, Snapshotting {
         private final List<String> words = new ArrayList<>();
         private volatile CountDownLatch gate = new CountDownLatch(0);
         private final CountDownLatch writing = new CountDownLatch(1);

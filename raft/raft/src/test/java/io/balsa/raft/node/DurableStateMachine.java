@@ -2,6 +2,8 @@ package io.balsa.raft.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.raft.Durable;
+import io.balsa.raft.Snapshotting;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
@@ -15,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Remembers every command on its own disk, which survives the member.
-public final class DurableStateMachine implements StateMachine<Integer> {
+public final class DurableStateMachine implements StateMachine<Integer>, Snapshotting, Durable {
     private final List<String> words = new ArrayList<>();
     private EntryId applied = EntryId.NONE;
     private int restores;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.RaftException;
 import io.balsa.raft.model.ChangeRejection;
@@ -12,14 +13,12 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipChange;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.GroupMembership.CatchUpProgress;
 import io.balsa.raft.node.runtime.ThreadRuntime;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -72,10 +71,9 @@ class GroupMembershipTest {
         var added = leader.membership().addLearner(NEW, "in process too", false).join();
         assertThat(added.membership().learners()).containsExactly(NEW);
 
-        var steps = new ArrayList<CatchUpProgress>();
-        leader.membership().awaitCaughtUp(NEW, 0, LocalGroup.LONG, steps::add).join();
-        assertThat(steps.getLast().lagEntries()).isZero();
-        assertThat(steps.getLast().matchedIndex()).isGreaterThan(100);
+        leader.membership().awaitCaughtUp(NEW, 0, LocalGroup.LONG).join();
+        assertThat(requireNonNull(leader.state().followers().get(NEW)).matchedIndex())
+                .isGreaterThan(100);
         learner.await() // It acknowledges entries before it publishes its state.
                 .until(
                         "a learner",

@@ -7,9 +7,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.balsa.raft.Applied;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftException;
+import io.balsa.raft.RaftNode.LocalRead;
 import io.balsa.raft.RequestOptions;
 import io.balsa.raft.core.Limits;
-import io.balsa.raft.node.Node.LocalRead;
 
 import org.junit.jupiter.api.Test;
 

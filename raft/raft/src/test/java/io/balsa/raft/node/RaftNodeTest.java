@@ -18,6 +18,7 @@ import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.node.machine.CheckedStateMachine;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.ThreadRuntime;
 import io.balsa.raft.spi.DiskFullException;
@@ -39,12 +40,12 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
 
 class RaftNodeTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -210,7 +211,7 @@ class RaftNodeTest {
         return requireNonNull(applied.get(member), "the member runs");
     }
 
-    private static <T> T read(Node<?> node, Supplier<T> query) {
+    private static <T> T read(Node<?> node, Callable<T> query) {
         return node.read(Consistency.LINEARIZABLE, query).join();
     }
 

@@ -7,16 +7,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SnapshotPolicyTest {
     @ParameterizedTest
-    @CsvSource({
-        "100000, 10, 256, true",
-        "100000, 255, 1024, false",
-        "100000, 256, 1024, true",
-        "999999, 100, 10240, false",
-        "1000000, 100, 10240, true"
-    })
-    void writesALargeStateOnceItsLogIsWorthIt(
-            long entries, long logMib, long stateMib, boolean isTime) {
-        assertThat(SnapshotPolicy.DEFAULT.isFullSnapshotDue(entries, logMib << 20, stateMib << 20))
+    @CsvSource({"0, 1, true", "10, 100, false", "255, 1024, false", "256, 1024, true"})
+    void writesALargeStateOnceItsLogIsWorthIt(long logMib, long stateMib, boolean isTime) {
+        assertThat(SnapshotPolicy.isFullSnapshotDue(logMib << 20, stateMib << 20))
                 .isEqualTo(isTime);
     }
 }

@@ -2,11 +2,13 @@ package io.balsa.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.raft.RaftState;
 import io.balsa.raft.RaftState.FollowerStatus;
 import io.balsa.raft.RaftState.SnapshotTransfer;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.GroupMembership.CatchUpProgress;
 import io.balsa.raft.node.PeerMessage.Block;
 
 import org.jspecify.annotations.Nullable;
@@ -15,10 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
@@ -169,22 +171,23 @@ class SnapshotTransferTest {
     }
 
     @Test
-    void aCatchUpWaitReportsSnapshotProgress() throws Exception {
+    void theLeaderShowsTheProgressOfASnapshot() throws Exception {
         try (var group = new DurableGroup(directory, 3).with(SLOWLY)) {
             leaveMemberThreeBehind(group);
             group.start(3);
-            var steps = new ArrayList<CatchUpProgress>();
-            var membership = group.node(1).membership();
-            membership.awaitCaughtUp(MemberId.of(3), 0, LocalGroup.LONG, steps::add).join();
+            var steps = new CopyOnWriteArrayList<RaftState>();
+            group.node(1).watch(steps::add);
+            group.node(1).membership().awaitCaughtUp(MemberId.of(3), 0, LocalGroup.LONG).join();
+
             assertThat(
                             steps.stream()
-                                    .map(CatchUpProgress::snapshot)
+                                    .map(state ->
+                                            requireNonNull(state.followers().get(MemberId.of(3)))
+                                                    .snapshot())
                                     .filter(at -> isInProgress(at, 1)))
                     .extracting(SnapshotTransfer::arrivedBytes)
                     .isNotEmpty()
-                    .isSorted()
-                    .doesNotHaveDuplicates();
-            assertThat(steps.getLast().lagEntries()).isZero();
+                    .isSorted();
         }
     }
 

@@ -74,7 +74,7 @@ public final class StartupWarnings {
         }
         var _ =
                 node.await()
-                        .until("its cluster", StartupWarnings::knowsItsCluster, TIMEOUT)
+                        .onLoop("its cluster", StartupWarnings::knowsItsCluster, TIMEOUT)
                         .thenAccept(state -> compare(config, state));
     }
 

@@ -72,15 +72,16 @@ import io.balsa.kv.store.txn.RebuiltResponse;
 import io.balsa.kv.store.txn.ReplayExecution;
 import io.balsa.kv.store.txn.WriteCheck;
 import io.balsa.kv.store.txn.WriteExecution;
+import io.balsa.raft.Digesting;
+import io.balsa.raft.Incremental;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.StateMachine;
-import io.balsa.raft.StateMachine.UnavailableException;
 import io.balsa.raft.StateView;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.SnapshotMerger;
+import io.balsa.raft.node.machine.Machine.UnavailableException;
 import io.balsa.raft.spi.StateFiles;
 
 import org.jspecify.annotations.Nullable;
@@ -136,7 +137,8 @@ import java.util.stream.Stream;
 /// which cuts the files back to it, and replays the log from there. A view becomes the base of the
 /// next delta only once the node reports it as stored, so a failed snapshot loses no changes. If
 /// [#restore] or [#apply] throws anything else, the state is undefined and the member must stop.
-public final class KvStore implements StateMachine<LazyResult>, Closeable {
+public final class KvStore
+        implements StateMachine<LazyResult>, Incremental, StateFiles.Owner, Digesting, Closeable {
     /// The highest cluster version that this build supports. Increment it for any change to
     /// commands or snapshots that older builds could not apply identically, and use the change only
     /// once [#version] has reached the new number.
@@ -555,7 +557,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     }
 
     @Override
-    public SnapshotMerger merger() {
+    public Incremental.Merger merger() {
         return new StateMerger();
     }
 

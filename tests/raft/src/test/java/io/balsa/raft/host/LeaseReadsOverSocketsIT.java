@@ -9,10 +9,9 @@ import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftMember;
 import io.balsa.raft.RaftMemberBuilder;
-import io.balsa.raft.core.ProtocolOptions;
+import io.balsa.raft.RaftNode;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipStatus;
-import io.balsa.raft.node.Node;
 import io.balsa.raft.testkit.contract.Polling;
 import io.balsa.raft.testkit.network.FreePorts;
 
@@ -36,8 +35,6 @@ import java.util.stream.Collectors;
 class LeaseReadsOverSocketsIT {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final long LEARNER = 4;
-    private static final ProtocolOptions LEASED =
-            new ProtocolOptions(100, 0.05, ProtocolOptions.Retention.DEFAULT, 1_000);
 
     @TempDir private Path directory;
 
@@ -60,7 +57,7 @@ class LeaseReadsOverSocketsIT {
         members.put(LEARNER, member(LEARNER).listen(learner).start());
         var leader = leaderOfAll();
         leader.membership().addLearner(MemberId.of(LEARNER), learner, false).join();
-        leader.membership().awaitCaughtUp(MemberId.of(LEARNER), 0, LONG, _ -> {}).join();
+        leader.membership().awaitCaughtUp(MemberId.of(LEARNER), 0, LONG).join();
     }
 
     private RaftMemberBuilder<Integer> member(long id) {
@@ -69,8 +66,8 @@ class LeaseReadsOverSocketsIT {
         return RaftMember.of(machine)
                 .id(id)
                 .dataDirectory(directory.resolve("m" + id))
-                .options(LEASED)
-                .checked();
+                .leaseReads(0.05)
+                .checkContracts();
     }
 
     @AfterEach
@@ -86,25 +83,24 @@ class LeaseReadsOverSocketsIT {
                 assertSeenEverywhere();
             }
         }
-        var leader = requireNonNull(member().node().state().leader()).value();
+        var leader = requireNonNull(member().state().leader()).value();
         requireNonNull(members.remove(leader)).close();
 
         for (var writer : List.copyOf(members.keySet())) {
             write(writer, "without %d by %d".formatted(leader, writer));
             assertSeenEverywhere();
         }
-        assertThat(requireNonNull(members.get(LEARNER)).node().state().membershipStatus())
+        assertThat(requireNonNull(members.get(LEARNER)).state().membershipStatus())
                 .isEqualTo(MembershipStatus.LEARNER);
     }
 
     /// Right after its first election, a leader steps down if a single member is late.
-    private Node<Integer> leaderOfAll() {
-        var found = new ArrayList<Node<Integer>>();
+    private RaftNode<Integer> leaderOfAll() {
+        var found = new ArrayList<RaftNode<Integer>>();
         Polling.until(
                 "a leader that counts on all",
                 () -> {
                     members.values().stream()
-                            .map(RaftMember::node)
                             .filter(node -> node.state().allVotersProven())
                             .forEach(found::add);
                     return !found.isEmpty();
@@ -118,7 +114,7 @@ class LeaseReadsOverSocketsIT {
 
     /// Retries the proposal until it succeeds. A command that is applied twice counts once.
     private void write(long member, String word) {
-        retry(() -> requireNonNull(members.get(member)).node().propose(UTF_8.encode(word)).join());
+        retry(() -> requireNonNull(members.get(member)).propose(UTF_8.encode(word)).join());
         written.add(word);
     }
 
@@ -126,7 +122,7 @@ class LeaseReadsOverSocketsIT {
         members.forEach((id, member) ->
                 retry(() -> {
                     var machine = requireNonNull(machines.get(id));
-                    assertThat(member.node().read(Consistency.LEASE, machine::words).join())
+                    assertThat(member.read(Consistency.LEASE, machine::words).join())
                             .as("read on member " + id)
                             .isEqualTo(written);
                 }));

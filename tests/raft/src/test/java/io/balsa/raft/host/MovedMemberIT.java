@@ -9,9 +9,9 @@ import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftMember;
 import io.balsa.raft.RaftMemberBuilder;
+import io.balsa.raft.RaftNode;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.Node;
 import io.balsa.raft.testkit.contract.Polling;
 import io.balsa.raft.testkit.network.FreePorts;
 
@@ -59,9 +59,9 @@ class MovedMemberIT {
         machines.put(id, machine);
         return RaftMember.of(machine)
                 .id(id.value())
-                .initialMembers(initialMembers)
+                .initialMembers(initialMembers.toString())
                 .dataDirectory(directory.resolve("m" + id))
-                .checked();
+                .checkContracts();
     }
 
     @Test
@@ -75,7 +75,7 @@ class MovedMemberIT {
 
             var leader = leader();
             leader.membership().move(id, address).join();
-            leader.membership().awaitCaughtUp(id, 0, LONG, _ -> {}).join();
+            leader.membership().awaitCaughtUp(id, 0, LONG).join();
             write("with member " + id);
 
             assertSeen(id);
@@ -100,21 +100,20 @@ class MovedMemberIT {
                 "a leader that counts on all",
                 () ->
                         members.values().stream()
-                                .anyMatch(member -> member.node().state().allVotersProven()));
+                                .anyMatch(member -> member.state().allVotersProven()));
     }
 
-    private Node<Integer> node(MemberId id) {
-        return requireNonNull(members.get(id)).node();
+    private RaftNode<Integer> node(MemberId id) {
+        return requireNonNull(members.get(id));
     }
 
     /// Waits for a leader and returns it.
-    private Node<Integer> leader() {
-        var found = new ArrayList<Node<Integer>>();
+    private RaftNode<Integer> leader() {
+        var found = new ArrayList<RaftNode<Integer>>();
         Polling.until(
                 "a leader",
                 () -> {
                     members.values().stream()
-                            .map(RaftMember::node)
                             .filter(node -> node.state().role() instanceof Role.Leader)
                             .forEach(found::add);
                     return !found.isEmpty();

@@ -11,14 +11,14 @@ import io.balsa.raft.Consistency;
 import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftHost;
+import io.balsa.raft.RaftNode;
+import io.balsa.raft.Snapshotting;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateMachines;
 import io.balsa.raft.StateView;
-import io.balsa.raft.core.ProtocolOptions;
-import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.Node;
+import io.balsa.raft.node.runtime.Callbacks;
 import io.balsa.raft.testkit.contract.Polling;
 import io.balsa.raft.testkit.network.FreePorts;
 
@@ -40,18 +40,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Hosts with real sockets, disks and threads. `HostSimulationTest` covers faults.
 class RaftHostIT {
     private static final int GROUPS = 30;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final Timing TIMING = new Timing(25_000_000, 250_000_000, 500_000_000);
+
     private static final Set<MemberId> FIRST_THREE = Set.of(id(1), id(2), id(3));
 
     private final Map<Integer, RaftHost<Long>> hosts = new TreeMap<>();
@@ -59,7 +58,7 @@ class RaftHostIT {
 
     @TempDir Path directory;
 
-    private static final class Counter implements StateMachine<Long> {
+    private static final class Counter implements StateMachine<Long>, Snapshotting {
         private final Runnable beforeCommand;
         private long count;
 
@@ -176,7 +175,7 @@ class RaftHostIT {
         var steps = new AtomicInteger();
         var queued = new CountDownLatch(1);
         var stepsBeforeOther = new CompletableFuture<Integer>();
-        Supplier<Integer> step =
+        Callable<Integer> step =
                 () -> {
                     await(queued, 30_000);
                     var other = host(1).node(new GroupId(2)).orElseThrow();
@@ -190,7 +189,7 @@ class RaftHostIT {
         var host =
                 openAlone(_ ->
                         new Counter(() -> {
-                            var _ = step.get();
+                            var _ = Callbacks.call("a step", step);
                         }));
         var slow = host.create(new GroupId(1), Set.of(id(1))).get(30, SECONDS);
         host.create(new GroupId(2), Set.of(id(1))).get(30, SECONDS);
@@ -223,7 +222,8 @@ class RaftHostIT {
         released.countDown();
 
         assertThat(used).isGreaterThan(100_000);
-        Polling.until("an unused budget", () -> host.status().memoryBytes() == 0);
+        Polling.until(
+                "only three entries in the index", () -> host.status().memoryBytes() == 3 * 48);
     }
 
     @Test
@@ -257,35 +257,6 @@ class RaftHostIT {
     }
 
     @Test
-    void aStateMachineThatFailsAtStartupIsNotClosedWhileAnotherIsOpened() throws Exception {
-        createAlone(2);
-        var closed = new CountDownLatch(1);
-        var hasOverlapped = new AtomicBoolean();
-
-        openAlone(
-                new StateMachines<>() {
-                    @Override
-                    public Counter open(GroupId group) {
-                        if (group.value() == 2) {
-                            await(closed, 1_000);
-                            hasOverlapped.set(closed.getCount() == 0);
-                        }
-                        return new Counter(() -> {
-                            throw new IllegalStateException("cannot replay the log");
-                        });
-                    }
-
-                    @Override
-                    public void close(GroupId group, StateMachine<Long> machine) {
-                        closed.countDown();
-                    }
-                });
-
-        assertThat(hasOverlapped).isFalse();
-        assertThat(closed.await(30, SECONDS)).isTrue();
-    }
-
-    @Test
     void aCallbackMayCloseAHostThatIsClosing() throws Exception {
         var host = openAlone(_ -> new Counter());
         var node = host.create(new GroupId(1), Set.of(id(1))).get(30, SECONDS);
@@ -309,7 +280,12 @@ class RaftHostIT {
 
     /// With a single apply thread.
     private RaftHost<Long> openAlone(StateMachines<Long> machines) throws IOException {
-        var builder = RaftHost.of(machines).id(1).hosts(addresses).timing(TIMING);
+        var builder =
+                RaftHost.of(machines)
+                        .id(1)
+                        .hosts(addresses)
+                        .heartbeatInterval(Duration.ofMillis(25))
+                        .electionTimeout(Duration.ofMillis(250));
         hosts.put(1, builder.applyThreads(1).dataDirectory(directory).open());
         return host(1);
     }
@@ -329,8 +305,9 @@ class RaftHostIT {
                     RaftHost.<Long>of(_ -> new Counter())
                             .id(id)
                             .hosts(addresses)
-                            .timing(TIMING)
-                            .options(ProtocolOptions.DEFAULT.withRetention(0, 0))
+                            .heartbeatInterval(Duration.ofMillis(25))
+                            .electionTimeout(Duration.ofMillis(250))
+                            .retainLog(0, 0)
                             .dataDirectory(directory.resolve(Integer.toString(id)))
                             .open());
         }
@@ -359,7 +336,7 @@ class RaftHostIT {
     }
 
     /// A command may have been on its way to a leader that has stopped. It was then not applied.
-    private static CompletableFuture<Applied<Long>> incrementAt(Node<Long> node) {
+    private static CompletableFuture<Applied<Long>> incrementAt(RaftNode<Long> node) {
         return node.propose(ByteBuffer.allocate(1))
                 .exceptionallyCompose(failure ->
                         failure instanceof RaftException.Superseded

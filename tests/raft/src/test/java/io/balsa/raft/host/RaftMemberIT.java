@@ -7,26 +7,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.Consistency;
-import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftMember;
 import io.balsa.raft.RaftMemberBuilder;
+import io.balsa.raft.RaftNode;
 import io.balsa.raft.RequestOptions;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.log.ContractViolation;
 import io.balsa.raft.log.MemoryLog;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.Node;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.testkit.certificate.TestAuthority;
 import io.balsa.raft.testkit.contract.Polling;
 import io.balsa.raft.testkit.network.FreePorts;
+import io.balsa.raft.testkit.network.MemoryNetwork;
 import io.balsa.raft.transport.PeerAddress;
-import io.balsa.raft.transport.TransportOptions;
-import io.balsa.tls.Credentials;
-import io.balsa.tls.TlsException;
-import io.balsa.tls.TlsFiles;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -63,7 +57,7 @@ class RaftMemberIT {
         }
         write(1, "a");
         write(2, "b");
-        awaitAll(member(2).node().state().appliedIndex());
+        awaitAll(member(2).state().appliedIndex());
 
         stop(2);
         write(3, "c");
@@ -72,32 +66,34 @@ class RaftMemberIT {
         write(2, "d");
         assertThat(words(2)).containsExactly("a", "b", "c", "d");
         assertThat(words(1)).containsExactly("a", "b", "c", "d");
-        assertThat(member(1).address()).isEqualTo(address(initialMembers, 1));
     }
 
     @Test
     void authenticatedMembersRejectOthers() throws Exception {
         var initialMembers = FreePorts.members(3);
-        try (var credentials = credentials()) {
-            var proving = TransportOptions.DEFAULT.with(credentials);
-            for (var id = 3; id >= 1; id--) {
-                members.put(id, builder(id, initialMembers).transportOptions(proving).start());
-            }
-            write(1, "a");
-            awaitAll(member(1).node().state().appliedIndex());
-
-            stop(3);
-            start(3, initialMembers);
-            write(2, "b");
-
-            var leader = member(3).node().await().leader(Duration.ofSeconds(3));
-            assertThatThrownBy(leader::join).hasCauseInstanceOf(RaftException.class);
-            stop(3);
-            members.put(3, builder(3, initialMembers).transportOptions(proving).start());
-            write(3, "c");
-            assertThat(words(3)).containsExactly("a", "b", "c");
-            members.values().forEach(RaftMember::close);
+        var authority = TestAuthority.named("members");
+        var trusted = authority.write(directory.resolve("ca.pem"));
+        var own = authority.issue("member").write(directory, "member");
+        for (var id = 3; id >= 1; id--) {
+            members.put(
+                    id,
+                    builder(id, initialMembers).tls(own.certificate(), own.key(), trusted).start());
         }
+        write(1, "a");
+        awaitAll(member(1).state().appliedIndex());
+
+        stop(3);
+        start(3, initialMembers);
+        write(2, "b");
+
+        var leader = member(3).await().leader(Duration.ofSeconds(3));
+        assertThatThrownBy(leader::join).hasCauseInstanceOf(RaftException.class);
+        stop(3);
+        members.put(
+                3, builder(3, initialMembers).tls(own.certificate(), own.key(), trusted).start());
+        write(3, "c");
+        assertThat(words(3)).containsExactly("a", "b", "c");
+        members.values().forEach(RaftMember::close);
     }
 
     @Test
@@ -149,9 +145,9 @@ class RaftMemberIT {
     void reportsWhatIsMissing() {
         var withoutId = RaftMember.of(new CommandSet());
         var withoutDirectory = RaftMember.of(new CommandSet()).id(1);
-        var nowhere = RaftMember.of(new CommandSet()).id(1).log(new MemoryLog());
+        var nowhere = RaftMember.of(new CommandSet()).id(1).inMemory();
 
-        assertThatThrownBy(withoutId::start).hasMessage("a member needs an id");
+        assertThatThrownBy(withoutId::start).hasMessage("the builder needs an id");
         assertThatThrownBy(withoutDirectory::start).hasMessageContaining("a data directory");
         assertThatThrownBy(nowhere::start).hasMessageContaining("an address");
     }
@@ -172,14 +168,14 @@ class RaftMemberIT {
         leader.membership().addLearner(MemberId.of(3), newcomer, true).join();
 
         var all = new TreeSet<>(addresses.keySet());
-        member(3).node().await().voters(all, Duration.ofSeconds(60)).join();
+        member(3).await().voters(all, Duration.ofSeconds(60)).join();
         write(3, "b");
         assertThat(words(3)).containsExactly("a", "b");
     }
 
-    private Node<Integer> leader() {
-        var known = member(1).node().await().leader(Duration.ofSeconds(60)).join().leader();
-        var leader = member((int) requireNonNull(known).value()).node();
+    private RaftNode<Integer> leader() {
+        var known = member(1).await().leader(Duration.ofSeconds(60)).join().leader();
+        var leader = member((int) requireNonNull(known).value());
         leader.await().recovered(Duration.ofSeconds(60)).join();
         return leader;
     }
@@ -195,14 +191,14 @@ class RaftMemberIT {
                         .id(1)
                         .initialMembers(FreePorts.members(1))
                         .dataDirectory(directory.resolve("1"))
-                        .checked()
+                        .checkContracts()
                         .start()) {
-            member.node().await().leader(Duration.ofSeconds(60)).join();
+            member.await().leader(Duration.ofSeconds(60)).join();
             var uncopied = RequestOptions.DEFAULT.uncopied();
 
-            assertThatThrownBy(() -> member.node().propose(uncopiedBuffer, uncopied).join())
+            assertThatThrownBy(() -> member.propose(uncopiedBuffer, uncopied).join())
                     .isInstanceOf(CompletionException.class);
-            assertThatThrownBy(() -> member.node().termination().get(60, TimeUnit.SECONDS))
+            assertThatThrownBy(() -> member.termination().get(60, TimeUnit.SECONDS))
                     .hasRootCauseInstanceOf(ContractViolation.class)
                     .rootCause()
                     .hasMessageContaining("a command's bytes are not modified");
@@ -210,17 +206,37 @@ class RaftMemberIT {
     }
 
     @Test
-    void acceptsCustomComponents() throws Exception {
-        var transport = new Nowhere();
-        var own = builder(1, "1=localhost:1").log(new MemoryLog()).transport(transport).start();
-        members.put(1, own);
+    void runsOnYourOwnLogAndTransport() throws Exception {
+        var network = new MemoryNetwork();
+        for (var id = 1; id <= 3; id++) {
+            members.put(
+                    id,
+                    builder(id, "1=a:1,2=b:1,3=c:1")
+                            .log(new MemoryLog())
+                            .transport(network.transport(MemberId.of(id)))
+                            .start());
+        }
 
         write(1, "a");
-        assertThat(words(1)).containsExactly("a");
-        assertThatThrownBy(own::address).isInstanceOf(IllegalStateException.class);
-        stop(1);
+        write(2, "b");
 
-        assertThat(transport.isClosed).isFalse();
+        assertThat(words(3)).containsExactly("a", "b");
+    }
+
+    @Test
+    void ignoresAnotherClusterOnYourOwnTransport() throws Exception {
+        var network = new MemoryNetwork();
+        for (var id = 1; id <= 2; id++) {
+            members.put(
+                    id,
+                    builder(id, "1=a:1,2=b:1")
+                            .cluster("cluster-" + id)
+                            .transport(network.transport(MemberId.of(id)))
+                            .start());
+        }
+
+        assertThat(member(1).await().leader(Duration.ofSeconds(1)))
+                .failsWithin(Duration.ofMinutes(1));
     }
 
     // ---- Members ----
@@ -233,30 +249,25 @@ class RaftMemberIT {
         return newMember(id).initialMembers(initialMembers);
     }
 
-    private Credentials credentials() throws IOException, TlsException {
-        var authority = TestAuthority.named("members");
-        var issued = authority.issue("member").write(directory, "member");
-        var own = new TlsFiles.CertificateAndKey(issued.certificate(), issued.key());
-        var trusted = authority.write(directory.resolve("authority.pem"));
-        return Credentials.open("member", new TlsFiles(own, trusted));
-    }
-
     private RaftMemberBuilder<Integer> newMember(int id) {
         var machine = new CommandSet();
         machines.put(id, machine);
-        return RaftMember.of(machine).id(id).dataDirectory(directory.resolve("m" + id)).checked();
+        return RaftMember.of(machine)
+                .id(id)
+                .dataDirectory(directory.resolve("m" + id))
+                .checkContracts();
     }
 
     /// A member that knows nothing of the group cannot take part in an election.
     private void awaitAll(long index) {
         for (var member : members.values()) {
-            member.node().await().applied(index, Duration.ofSeconds(60)).join();
+            member.await().applied(index, Duration.ofSeconds(60)).join();
         }
         Polling.until(
                 "a leader that counts on all",
                 () ->
                         members.values().stream()
-                                .anyMatch(member -> member.node().state().allVotersProven()));
+                                .anyMatch(member -> member.state().allVotersProven()));
     }
 
     private void stop(int id) {
@@ -270,7 +281,7 @@ class RaftMemberIT {
                 "a leader that takes " + word,
                 () -> {
                     try {
-                        var _ = member(id).node().propose(UTF_8.encode(word)).join();
+                        var _ = member(id).propose(UTF_8.encode(word)).join();
                         return true;
                     } catch (CompletionException e) {
                         assertThat(e.getCause()).isInstanceOf(RaftException.class);
@@ -282,7 +293,6 @@ class RaftMemberIT {
     private List<String> words(int id) throws Exception {
         var machine = requireNonNull(machines.get(id));
         return member(id)
-                .node()
                 .read(Consistency.LINEARIZABLE, () -> machine.words())
                 .get(60, TimeUnit.SECONDS);
     }
@@ -293,28 +303,5 @@ class RaftMemberIT {
 
     private static PeerAddress address(String members, int id) {
         return requireNonNull(MemberAddresses.parse(members).addresses().get(MemberId.of(id)));
-    }
-
-    /// Reaches no other member.
-    private static final class Nowhere implements PeerTransport {
-        private boolean isClosed;
-
-        @Override
-        public Link join(GroupId group, Receiver receiver) {
-            return new Link() {
-                @Override
-                public void send(MemberId to, PeerMessage message) {
-                    throw new AssertionError("there is no other member");
-                }
-
-                @Override
-                public void close() {}
-            };
-        }
-
-        @Override
-        public void close() {
-            isClosed = true;
-        }
     }
 }

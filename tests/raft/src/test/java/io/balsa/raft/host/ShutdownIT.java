@@ -40,7 +40,7 @@ class ShutdownIT {
                             .id(id)
                             .initialMembers(initialMembers)
                             .dataDirectory(directory.resolve("m" + id))
-                            .checked()
+                            .checkContracts()
                             .start());
         }
         Polling.until(
@@ -78,7 +78,7 @@ class ShutdownIT {
 
         await(firstEnd);
         await(secondEnd);
-        assertThat(without(second, others).getFirst().node().termination()).isNotDone();
+        assertThat(without(second, others).getFirst().termination()).isNotDone();
     }
 
     @Test
@@ -99,7 +99,7 @@ class ShutdownIT {
     // ---- Members ----
 
     private static RaftState state(RaftMember<Integer> member) {
-        return member.node().state();
+        return member.state();
     }
 
     private static boolean leads(RaftMember<Integer> member) {
@@ -118,7 +118,7 @@ class ShutdownIT {
 
     /// Transfers leadership, and then closes the member's resources.
     private static CompletableFuture<Void> ending(RaftMember<Integer> member) {
-        var end = member.node().shutdown(LONG);
+        var end = member.shutdown(LONG);
         return end.thenRunAsync(member::close, Thread::startVirtualThread);
     }
 

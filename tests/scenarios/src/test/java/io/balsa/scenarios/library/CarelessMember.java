@@ -5,12 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.balsa.raft.Applied;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftMember;
-import io.balsa.raft.RaftMemberBuilder;
+import io.balsa.raft.RaftNode;
+import io.balsa.raft.Snapshotting;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
-import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.Node;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -30,10 +29,10 @@ final class CarelessMember {
     private static final int COMMAND_BYTES = 8;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private final Node<Long> node;
+    private final RaftNode<Long> node;
     private final Commands commands;
 
-    private CarelessMember(Node<Long> node, Commands commands) {
+    private CarelessMember(RaftNode<Long> node, Commands commands) {
         this.node = node;
         this.commands = commands;
     }
@@ -47,9 +46,9 @@ final class CarelessMember {
                         .id(Long.parseLong(arguments[0]))
                         .initialMembers(arguments[1])
                         .dataDirectory(Path.of(arguments[2]))
-                        .timing(timing(Long.parseLong(arguments[3])))
+                        .electionTimeout(Duration.ofMillis(Long.parseLong(arguments[3])))
                         .start();
-        var application = new CarelessMember(member.node(), commands);
+        var application = new CarelessMember(member, commands);
         long end;
         try (member;
                 var input = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
@@ -61,12 +60,6 @@ final class CarelessMember {
             end = System.nanoTime();
         }
         System.out.println("end: took " + millisSince(end) / 1_000 + " s");
-    }
-
-    private static Timing timing(long electionMillis) {
-        var electionNanos = electionMillis * 1_000_000;
-        var heartbeatNanos = RaftMemberBuilder.TIMING.heartbeatNanos();
-        return new Timing(heartbeatNanos, electionNanos, 2 * electionNanos);
     }
 
     private static long millisSince(long nanos) {
@@ -129,7 +122,7 @@ final class CarelessMember {
     }
 
     /// Tracks the number of commands, and a checksum over all of them in order.
-    private static final class Commands implements StateMachine<Long> {
+    private static final class Commands implements StateMachine<Long>, Snapshotting {
         private final CRC32C sum = new CRC32C();
         private final CompletableFuture<Boolean> isWriting = new CompletableFuture<>();
         private long count;

@@ -8,12 +8,11 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftHost;
+import io.balsa.raft.RaftNode;
 import io.balsa.raft.host.HostOptions;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.Node;
 import io.balsa.raft.testkit.history.Register;
 import io.balsa.raft.testkit.simulation.RegisterMap;
-import io.balsa.raft.transport.PeerAddress;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,7 +95,7 @@ class ConflictingOperationsTest {
     @Test
     void hostsMayKnowEachOtherByDifferentAddresses() {
         cluster.skipChecks(GROUP);
-        host(2).addHost(id(3), PeerAddress.parse("alias:1"));
+        host(2).addHost(id(3), "alias:1");
 
         var _ = host(1).create(GROUP, VOTERS);
         await(host(2).create(GROUP, VOTERS));
@@ -176,7 +175,7 @@ class ConflictingOperationsTest {
         cluster.hostOf(id(4)).crash();
 
         assertThatThrownBy(() -> await(host(2).move(GROUP, id(3), id(4))))
-                .hasMessageContaining("host 4 does not respond");
+                .hasMessageContaining("host 4 has failed or does not respond");
         assertThat(cluster.membership(GROUP).members()).isEqualTo(VOTERS);
 
         cluster.hostOf(id(4)).start();
@@ -266,7 +265,7 @@ class ConflictingOperationsTest {
         return cluster.hostOf(id(id)).host();
     }
 
-    private Node<Register.Result> node(int host) {
+    private RaftNode<Register.Result> node(int host) {
         return host(host).node(GROUP).orElseThrow();
     }
 

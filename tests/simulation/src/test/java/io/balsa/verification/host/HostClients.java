@@ -3,13 +3,12 @@ package io.balsa.verification.host;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftException;
-import io.balsa.raft.node.Node;
+import io.balsa.raft.RaftNode;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.history.Register.Action;
 import io.balsa.raft.testkit.history.Register.Result;
 import io.balsa.raft.testkit.history.RegisterActionGenerator;
 import io.balsa.raft.testkit.simulation.CheckedGroup;
-import io.balsa.raft.testkit.simulation.RegisterMap;
 
 import org.jspecify.annotations.Nullable;
 
@@ -85,7 +84,7 @@ final class HostClients {
                     });
         }
 
-        private CompletableFuture<Result> read(Node<Result> node, RegisterMap registers) {
+        private CompletableFuture<Result> read(RaftNode<Result> node, FaultyRegisters registers) {
             var floor = checked.reads().floor();
             var mayLease = cluster.scenario().options().hasLease() && random.nextBoolean();
             return node.read(
@@ -99,7 +98,9 @@ final class HostClients {
         }
 
         private CompletableFuture<Result> write(
-                Node<Result> node, RegisterMap registers, SimulatedHost.Incarnation process) {
+                RaftNode<Result> node,
+                FaultyRegisters registers,
+                SimulatedHost.Incarnation process) {
             return node.propose(registers.command(key, action))
                     .thenApply(applied -> {
                         if (process.isAlive()) {

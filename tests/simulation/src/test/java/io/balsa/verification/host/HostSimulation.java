@@ -21,13 +21,16 @@ import java.util.concurrent.CompletableFuture;
 
 /// Simulates three to five hosts with several groups, under all faults of the simulation of one
 /// group. Requests are rare enough that groups keep becoming quiescent. An operator creates groups,
-/// deletes one, moves, stops and starts replicas, and drains and closes hosts. Every safety
-/// property is checked for each group.
+/// deletes one, moves, stops and starts replicas, and drains and closes hosts. The application's
+/// callbacks throw, block, interrupt their threads and call their host. Every safety property is
+/// checked for each group.
 public final class HostSimulation {
     private static final int VOTERS = 3;
 
     /// The group that some seeds delete.
     private static final GroupId DELETED = new GroupId(1);
+
+    private static final long BLOCK_NANOS_MAX = 10_000_000_000L;
 
     private final long seed;
     private final SplittableRandom random;
@@ -45,6 +48,7 @@ public final class HostSimulation {
         var options =
                 new HostOptions(
                         random.nextBoolean() ? 1 << 20 : random.nextInt(200, 2_000),
+                        random.nextBoolean() ? 1 << 20 : random.nextInt(2_000, 20_000),
                         100,
                         random.nextInt(1, 8),
                         random.nextBoolean());
@@ -85,6 +89,8 @@ public final class HostSimulation {
         var stepsPerTask = random.nextInt(1, 20);
         var requestsPerStepMax = random.nextInt(1, 4);
         var stepsPerRestart = 5 << random.nextInt(6);
+        var stepsPerCallbackFault =
+                random.nextBoolean() ? Integer.MAX_VALUE : 5 << random.nextInt(4);
         var hasBusyHosts = random.nextBoolean();
         var deleteAt = cluster.scenario().faultyNanos() * random.nextInt(5, 15) / 10;
         while (cluster.time().now() < cluster.scenario().faultyNanos()) {
@@ -93,10 +99,14 @@ public final class HostSimulation {
                 clients.sendRandom(pick(cluster.members()), pickGroup());
             }
             if (random.nextInt(stepsPerTask) == 0) {
-                pick(cluster.members()).reach(process -> operate(process.host()));
+                var host = pick(cluster.members());
+                host.reach(process -> operate(host));
             }
             if (random.nextInt(stepsPerRestart) == 0) {
                 restart(pick(cluster.members()));
+            }
+            if (random.nextInt(stepsPerCallbackFault) == 0) {
+                breakCallback(pick(cluster.members()));
             }
             if (hasBusyHosts) {
                 var nanos = random.nextInt(4) * cluster.scenario().timing().heartbeatNanos() / 4;
@@ -106,6 +116,21 @@ public final class HostSimulation {
                 deleteOn(pick(cluster.members()));
             }
             cluster.step();
+        }
+    }
+
+    private void breakCallback(SimulatedHost host) {
+        switch (random.nextInt(4)) {
+            case 0 -> host.clearFaults();
+            case 1 -> {
+                var lane = pick(List.of("apply", "snapshot", "watch"));
+                cluster.note("a callback blocks");
+                host.reach(process -> process.stall(lane, random.nextLong(BLOCK_NANOS_MAX)));
+            }
+            default ->
+                    host.setFault(
+                            pick(List.of(FaultyRegisters.Callback.values())),
+                            pick(List.of(FaultyRegisters.Fault.values())));
         }
     }
 
@@ -156,13 +181,19 @@ public final class HostSimulation {
         });
     }
 
-    private void operate(RaftHost<?> host) {
+    private void operate(SimulatedHost simulated) {
+        var host = simulated.host();
         var group = pickGroup();
         var voters = List.copyOf(cluster.membership(group).voters());
         switch (random.nextInt(10)) {
             case 0 -> track("stop", host.stop(group));
             case 1, 2 -> host.groups().forEach(each -> track("start", host.start(each)));
-            case 3 -> track("drain", host.drain());
+            case 3 -> {
+                var begun = cluster.time().now();
+                track(
+                        "drain",
+                        host.drain().thenRun(() -> cluster.quorums().onDrained(simulated, begun)));
+            }
             case 4 -> host.undrain();
             default -> {
                 var others = new ArrayList<>(cluster.ids());
@@ -181,8 +212,9 @@ public final class HostSimulation {
 
     private void recover() {
         cluster.note("the faults stop");
+        cluster.members().forEach(SimulatedHost::clearFaults);
         faults.end();
-        cluster.run(3);
+        cluster.run(3 + BLOCK_NANOS_MAX / cluster.scenario().timing().electionMaxNanos());
         for (var each : cluster.members()) {
             var host = each.host();
             host.undrain();

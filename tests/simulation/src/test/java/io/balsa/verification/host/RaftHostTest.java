@@ -8,6 +8,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftHost;
+import io.balsa.raft.RaftNode;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.ProtocolOptions;
@@ -26,6 +27,8 @@ import io.balsa.raft.testkit.simulation.Scenario;
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.raft.testkit.world.NetworkConditions;
 import io.balsa.raft.testkit.world.ProcessingDelays;
+import io.balsa.verification.host.FaultyRegisters.Callback;
+import io.balsa.verification.host.FaultyRegisters.Fault;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
@@ -36,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,7 +58,10 @@ class RaftHostTest {
 
     private final SimulatedHosts cluster =
             new SimulatedHosts(
-                    calm(), 4, new HostOptions(MEMORY_BYTES, 12, 2, true), new SplittableRandom(1));
+                    calm(),
+                    4,
+                    new HostOptions(MEMORY_BYTES, Long.MAX_VALUE, 12, 2, true),
+                    new SplittableRandom(1));
     private final HostClients clients = new HostClients(cluster, new SplittableRandom(2));
     private final HostLivenessCheck liveness = new HostLivenessCheck(cluster, clients);
 
@@ -109,11 +116,134 @@ class RaftHostTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
-    void aDrainPassesOverAStoppedReplica(int stopped) {
+    void aDrainPassesOverAStoppedReplicaButFailsForItsQuorum(int stopped) {
         create(1);
         await(host(stopped).stop(GROUP));
 
+        assertFails(host(1).drain(), "is needed for the quorum of 1 groups, such as [1]");
+
+        assertThat(host(1).status().leaders()).isZero();
+        await(host(stopped).start(GROUP));
         await(host(1).drain());
+    }
+
+    @Test
+    void ofTwoHostsThatAGroupNeedsOnlyOneIsDrained() {
+        create(3);
+        await(host(1).drain());
+
+        assertFails(host(2).drain(), "is needed for the quorum of 3 groups");
+    }
+
+    @Test
+    void aDrainDoesNotRelyOnAReplicaThatDoesNotApply() {
+        create(1);
+        stallApplying(3);
+        writeAndWait(1);
+
+        assertFails(host(2).drain(), "is needed for the quorum");
+    }
+
+    @Test
+    void aLeaderThatDoesNotApplyHandsOverAndSaysSo() {
+        create(1);
+        var leader = (int) cluster.leaderOf(GROUP).orElseThrow().member().value();
+        stallApplying(leader);
+
+        writeAndWait(1 + leader % 3);
+
+        assertThat(node(leader, GROUP).state().apply()).isEqualTo(RaftState.ApplyState.STALLED);
+        assertThat(host(leader).status().notApplying()).isEqualTo(1);
+        assertThat(cluster.leaderOf(GROUP).orElseThrow().member()).isNotEqualTo(id(leader));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMoveKeepsTheOldReplicaUnlessTheNewOneHasRestored(boolean hangs) {
+        create(1);
+        for (var i = 0; i < 20; i++) {
+            await(node(1, GROUP).propose(put(1)));
+        }
+        cluster.hostOf(id(4)).setFault(Callback.RESTORE, hangs ? Fault.NONE : Fault.THROWS_CHECKED);
+        var moved = host(1).move(GROUP, id(3), id(4));
+        while (hangs && host(4).node(GROUP).isEmpty()) {
+            cluster.time().runUntil(cluster.time().now() + MILLISECOND / 20);
+        }
+        stallApplying(hangs ? 4 : 0);
+
+        cluster.run(25);
+
+        assertThat(cluster.membership(GROUP).voters()).isEqualTo(VOTERS);
+        assertThat(moved.isDone()).isNotEqualTo(hangs);
+        await(host(1).removeReplica(GROUP, id(4)));
+        assertFails(moved, hangs ? "cancelled" : "has failed or does not respond");
+        assertThat(host(3).node(GROUP)).isPresent();
+    }
+
+    @Test
+    void aReplicaIsReplacedOnItsOwnHost() {
+        create(1);
+
+        await(host(1).removeReplica(GROUP, id(3)));
+        await(host(1).addReplica(GROUP, id(3)));
+
+        liveness.awaitSilence();
+        assertThat(node(3, GROUP).state().member())
+                .isNotEqualTo(id(3))
+                .isIn(cluster.membership(GROUP).voters());
+    }
+
+    @Test
+    void theLogsOfAllGroupsStayWithinTheirBudget() {
+        var small =
+                new SimulatedHosts(
+                        calm(),
+                        3,
+                        new HostOptions(1 << 20, 8_000, 12, 2, true),
+                        new SplittableRandom(1));
+        small.members().forEach(SimulatedHost::start);
+        var host = small.hostOf(id(1)).host();
+        for (var number = 1; number <= 12; number++) {
+            var created = host.create(new GroupId(number), VOTERS);
+            small.runUntil("a group exists", 30, created::isDone);
+            for (var i = 0; i < 5; i++) {
+                var written = created.join().propose(put(500));
+                small.runUntil("a write completes", 30, written::isDone);
+                written.join();
+            }
+        }
+        small.run(3);
+
+        assertThat(small.members())
+                .allSatisfy(
+                        each -> assertThat(each.host().status().logBytes()).isBetween(0L, 4_000L));
+    }
+
+    @Test
+    void aListenerHearsOfEveryReplicaUntilItStops() {
+        create(1);
+        var seen = new HashMap<GroupId, RaftState>();
+        host(2).listen(state -> seen.put(state.group(), state));
+
+        await(host(1).create(new GroupId(2), VOTERS));
+        await(host(2).stop(GROUP));
+        cluster.run(3);
+
+        assertThat(requireNonNull(seen.get(GROUP)).apply()).isEqualTo(RaftState.ApplyState.STOPPED);
+        assertThat(requireNonNull(seen.get(new GroupId(2))).leader()).isNotNull();
+    }
+
+    /// @param host 0 for none
+    private void stallApplying(int host) {
+        if (host > 0) {
+            cluster.hostOf(id(host))
+                    .reach(process -> process.stall("apply", 1_000_000 * MILLISECOND));
+        }
+    }
+
+    private void writeAndWait(int host) {
+        await(node(host, GROUP).propose(put(1)));
+        cluster.run(5);
     }
 
     @Test
@@ -144,7 +274,7 @@ class RaftHostTest {
     void theOthersNoticeWhenAQuiescentLeaderIsClosed() {
         create(1);
 
-        node(1, GROUP).close();
+        ((Node<?>) node(1, GROUP)).close();
 
         cluster.runUntil("there is a new leader", 5, () -> cluster.leaderOf(GROUP).isPresent());
     }
@@ -208,7 +338,7 @@ class RaftHostTest {
         create(1);
         var elections = cluster.coverage().of("elections won");
 
-        node(3, GROUP).close();
+        ((Node<?>) node(3, GROUP)).close();
         await(host(3).start(GROUP));
         liveness.awaitSilence();
 
@@ -243,7 +373,7 @@ class RaftHostTest {
         assertThat(await(other)).isTrue();
         assertThat(await(flood.getFirst())).isNotNull();
         liveness.awaitSilence();
-        assertThat(host(1).status().memoryBytes()).isZero();
+        assertThat(host(1).status().memoryBytes()).isEqualTo(indexBytes(1));
     }
 
     @Test
@@ -260,7 +390,7 @@ class RaftHostTest {
         assertThat(host(2).status().memoryBytes()).isGreaterThan(MEMORY_BYTES);
         requireNonNull(cluster.hostOf(id(1)).process()).resume();
         liveness.awaitSilence();
-        assertThat(host(2).status().memoryBytes()).isZero();
+        assertThat(host(2).status().memoryBytes()).isEqualTo(indexBytes(2));
     }
 
     @Test
@@ -272,7 +402,10 @@ class RaftHostTest {
     private static long messagesUnderLoad(boolean lingers) {
         var hosts =
                 new SimulatedHosts(
-                        calm(), 3, HostOptions.DEFAULT.withoutBalancing(), new SplittableRandom(1));
+                        calm(),
+                        3,
+                        new HostOptions(256 << 20, Long.MAX_VALUE, 100, 64, false),
+                        new SplittableRandom(1));
         var delay = new Delay(2 * MILLISECOND, MILLISECOND / 10);
         for (var host : hosts.members()) {
             host.machine().setProcessingDelays(new ProcessingDelays(delay, delay));
@@ -298,7 +431,7 @@ class RaftHostTest {
 
     @Test
     void aSaturatedHostAnnouncesTheLastCommitWithQuiescence() {
-        create(1);
+        create(12);
         cluster.members().forEach(host -> host.setLinger(_ -> 50 * MILLISECOND));
         var leader = cluster.leaderOf(GROUP).orElseThrow();
         var node = cluster.hostOf(leader.member()).host().node(GROUP).orElseThrow();
@@ -482,6 +615,14 @@ class RaftHostTest {
         return new RegisterMap().command("key", new Register.Action.Put("v".repeat(bytes)));
     }
 
+    /// The memory for the entries in the logs of a host.
+    private long indexBytes(int host) {
+        return host(host).groups().stream()
+                .map(group -> node(host, group).state().log())
+                .mapToLong(log -> 48 * (log.last().index() - log.purged().index()))
+                .sum();
+    }
+
     private void runMillis(long millis) {
         cluster.time().runUntil(cluster.time().now() + millis * MILLISECOND);
     }
@@ -512,7 +653,7 @@ class RaftHostTest {
         return cluster.hostOf(id(id)).host();
     }
 
-    private Node<Register.Result> node(int host, GroupId group) {
+    private RaftNode<Register.Result> node(int host, GroupId group) {
         return host(host).node(group).orElseThrow();
     }
 

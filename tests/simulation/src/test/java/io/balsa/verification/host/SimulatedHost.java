@@ -2,14 +2,17 @@ package io.balsa.verification.host;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.Consistency;
 import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftHost;
+import io.balsa.raft.RaftNode;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateMachines;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.host.HostDisk;
 import io.balsa.raft.host.HostSetup;
+import io.balsa.raft.host.RunningHost;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.Node;
@@ -23,15 +26,18 @@ import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.fault.FaultTarget;
 import io.balsa.raft.testkit.history.Register.Result;
 import io.balsa.raft.testkit.simulation.FileCorruption;
-import io.balsa.raft.testkit.simulation.RegisterMap;
 import io.balsa.raft.testkit.world.ReadFaults;
 import io.balsa.raft.testkit.world.SimulatedMachine;
 import io.balsa.raft.testkit.world.SimulatedRuntime;
+import io.balsa.verification.host.FaultyRegisters.Callback;
+import io.balsa.verification.host.FaultyRegisters.Fault;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -55,6 +61,7 @@ final class SimulatedHost implements FaultTarget {
     private ProtocolOptions options;
     private @Nullable Incarnation incarnation;
     private boolean hasBadReads;
+    private final Map<Callback, Fault> faults = new EnumMap<>(Callback.class);
     private LongUnaryOperator linger = LongUnaryOperator.identity();
 
     SimulatedHost(
@@ -84,6 +91,15 @@ final class SimulatedHost implements FaultTarget {
         options = options.withPriority(priority);
     }
 
+    /// From now on, `callback` does this in every group.
+    void setFault(Callback callback, Fault fault) {
+        faults.put(callback, fault);
+    }
+
+    void clearFaults() {
+        faults.clear();
+    }
+
     /// Replaces the linger that the host derives from its load.
     void setLinger(LongUnaryOperator linger) {
         this.linger = linger;
@@ -107,7 +123,7 @@ final class SimulatedHost implements FaultTarget {
 
     /// The state of its running replica of `group`; empty if there is none.
     Optional<RaftState> state(GroupId group) {
-        return isUp() ? host().node(group).map(Node::state) : Optional.empty();
+        return isUp() ? host().node(group).map(RaftNode::state) : Optional.empty();
     }
 
     /// Delivers a request: now, after a pause, or never.
@@ -218,10 +234,11 @@ final class SimulatedHost implements FaultTarget {
     /// The time from a start to the next crash.
     final class Incarnation implements StateMachines<Result>, HostDisk {
         private final SimulatedRuntime process;
-        private final Map<GroupId, RegisterMap> registers = new HashMap<>();
-        private final Set<Node<Result>> watched = new HashSet<>();
+        private final Map<GroupId, FaultyRegisters> registers = new HashMap<>();
+        private final Set<RaftNode<Result>> watched = new HashSet<>();
         private final Set<GroupId> opened = new HashSet<>();
         private final RaftHost<Result> host;
+        private boolean isOpen;
 
         Incarnation(SimulatedRuntime process) throws IOException {
             this.process = process;
@@ -245,14 +262,17 @@ final class SimulatedHost implements FaultTarget {
                             random.split(),
                             new OpenResources());
             host =
-                    RaftHost.open(
+                    RunningHost.open(
                             new HostSetup<>(
                                     id,
                                     cluster.addresses(),
                                     cluster.options(),
                                     settings,
                                     environment,
-                                    this));
+                                    this,
+                                    this::configure));
+            isOpen = true;
+            host.listen(_ -> misbehave(Callback.LISTENER));
             var _ =
                     host.termination()
                             .whenComplete((_, reason) -> {
@@ -275,32 +295,82 @@ final class SimulatedHost implements FaultTarget {
             return process.isAlive();
         }
 
-        RegisterMap registers(GroupId group) {
+        FaultyRegisters registers(GroupId group) {
             return requireNonNull(registers.get(group));
         }
 
         @Override
         public StateMachine<Result> open(GroupId group) {
-            registers.put(group, new RegisterMap());
+            misbehave(Callback.OPEN);
+            registers.put(group, new FaultyRegisters(this::misbehave));
             return registers(group);
         }
 
-        @Override
-        public RaftSetup<Result> configure(RaftSetup<Result> setup) throws IOException {
+        private RaftSetup<Result> configure(RaftSetup<Result> setup) throws IOException {
             var group = setup.group();
             if (!cluster.isChecked(group)) {
                 return setup;
             }
             cluster.onReplicaStarts(group, setup.member(), setup.environment().store().recovery());
-            var lingering = LingerOverride.install(setup, SimulatedHost.this::lingerNanos);
+            setup.environment().hosting().adjustLinger(SimulatedHost.this::lingerNanos);
             var checked = cluster.group(group);
             var log = checked.checker().groupLogs().of(setup.member());
             var durableBase = log.base();
-            var observed = checked.observe(lingering, registers(group), () -> onTurn(group));
+            var observed = checked.observe(setup, registers(group), () -> onTurn(group));
             if (!opened.add(group)) {
                 log.allowBase(durableBase);
             }
             return observed;
+        }
+
+        @Override
+        public void close(GroupId group, StateMachine<Result> machine) {
+            misbehave(Callback.CLOSE);
+        }
+
+        private void misbehave(Callback callback) {
+            var fault =
+                    isOpen && process.isAlive()
+                            ? faults.getOrDefault(callback, Fault.NONE)
+                            : Fault.NONE;
+            if (fault != Fault.NONE) {
+                cluster.note("a callback " + fault);
+            }
+            switch (fault) {
+                case NONE -> {}
+                case THROWS_CHECKED ->
+                        FaultyRegisters.<RuntimeException>throwUndeclared(
+                                new FaultyRegisters.Injected());
+                case THROWS_ERROR -> throw new FaultyRegisters.InjectedError();
+                case INTERRUPTS -> Thread.currentThread().interrupt();
+                case CALLS_BACK_IN ->
+                        host.groups()
+                                .forEach(group ->
+                                        host.node(group)
+                                                .ifPresent(node -> {
+                                                    var _ =
+                                                            node.read(
+                                                                    Consistency.LOCAL,
+                                                                    host::status);
+                                                }));
+                // One thread cannot wait for itself, so the close follows the call.
+                case CLOSES_THE_HOST -> {
+                    faults.remove(callback);
+                    cluster.time()
+                            .after(
+                                    0,
+                                    () ->
+                                            process.reach(() -> {
+                                                SimulatedHost.this.close();
+                                                start();
+                                            }));
+                }
+            }
+        }
+
+        @Override
+        public Path path(String name) {
+            throw new UnsupportedOperationException("a simulated disk has no paths");
         }
 
         @Override
@@ -309,15 +379,16 @@ final class SimulatedHost implements FaultTarget {
         }
 
         private void onTurn(GroupId group) {
-            var node = host.node(group).orElseThrow();
+            var node = (Node<Result>) host.node(group).orElseThrow();
             cluster.group(group).checker().onState(node.state());
+            cluster.quorums().onState(node.state());
             if (watched.add(node)) {
                 var _ = node.failure().thenAccept(reason -> onFailure(group + " on " + id, reason));
             }
         }
 
         private void onFailure(String what, Throwable reason) {
-            if (process.isAlive() && !isExpected(reason)) {
+            if (process.isAlive() && !isExpected(reason) && !FaultyRegisters.isInjected(reason)) {
                 var violation = new Violation("NoUnexpectedStop", what + " stopped: " + reason);
                 violation.initCause(reason);
                 cluster.report(violation);

@@ -3,6 +3,7 @@ package io.balsa.verification.host;
 import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.RaftState;
+import io.balsa.raft.core.Message;
 import io.balsa.raft.host.HostOptions;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.MemberId;
@@ -61,6 +62,7 @@ final class SimulatedHosts implements FaultTarget.Cluster<SimulatedHost> {
     /// The replicas that have not started since a file of their host was corrupted.
     private final Set<Placement> suspects = new HashSet<>();
 
+    private final WorkingQuorums quorums = new WorkingQuorums(this);
     private long messagesOfMembers;
     private @Nullable Violation violation;
 
@@ -127,6 +129,10 @@ final class SimulatedHosts implements FaultTarget.Cluster<SimulatedHost> {
     @Override
     public @Nullable SimulatedHost leader() {
         return null;
+    }
+
+    WorkingQuorums quorums() {
+        return quorums;
     }
 
     // ---- Groups ----
@@ -236,6 +242,11 @@ final class SimulatedHosts implements FaultTarget.Cluster<SimulatedHost> {
             messagesOfMembers += membership(routed.group()).isMember(routed.from()) ? 1 : 0;
             if (routed.message() instanceof PeerMessage.Protocol(var protocol, _)) {
                 group(routed.group()).checker().onSent(routed.from(), routed.to(), protocol);
+                if (protocol instanceof Message.TimeoutNow) {
+                    hostOf(fromHost)
+                            .state(routed.group())
+                            .ifPresent(leader -> quorums.onTransfer(leader, routed.to()));
+                }
             } else {
                 coverage.count("messages: " + routed.message().getClass().getSimpleName());
             }
@@ -283,6 +294,13 @@ final class SimulatedHosts implements FaultTarget.Cluster<SimulatedHost> {
     void step() {
         time.runUntil(time.now() + scenario.timing().heartbeatNanos());
         groups.values().forEach(group -> group.checker().stopAtViolation());
+        groups.keySet()
+                .forEach(group ->
+                        hosts.forEach(host -> host.state(group).ifPresent(quorums::onState)));
+        if (Thread.interrupted()) {
+            throw new Violation(
+                    "InterruptsStayInTheCallback", "a thread of the host is interrupted");
+        }
         if (violation != null) {
             throw violation;
         }

@@ -2,9 +2,11 @@ package io.balsa.verification.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.Snapshotting;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.testkit.history.Register.Action;
 import io.balsa.raft.testkit.history.Register.Result;
 import io.balsa.raft.testkit.simulation.RegisterMap;
@@ -27,7 +29,7 @@ class DivergenceFoundTest {
     /// A store with a difference that only its digest shows. The simulation's own checks see equal
     /// states.
     private record Diverging<R>(RegisterStateMachine<R> store, long corruption)
-            implements RegisterStateMachine<R> {
+            implements RegisterStateMachine<R>, Snapshotting {
         @Override
         public StateDigest stateDigest() {
             var digest = store.stateDigest();
@@ -60,13 +62,13 @@ class DivergenceFoundTest {
         }
 
         @Override
-        public @Nullable StateView view() {
-            return store.view();
+        public @Nullable StateView view() throws IOException {
+            return Machine.of(store).view();
         }
 
         @Override
         public void restore(InputStream in) throws IOException {
-            store.restore(in);
+            Machine.of(store).restore(in);
         }
     }
 

@@ -10,11 +10,13 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.raft.Digesting;
+import io.balsa.raft.Incremental;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.StateView;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.SnapshotMerger;
+import io.balsa.raft.node.machine.PrefixedFiles;
 import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.testkit.history.Register.Action;
 import io.balsa.raft.testkit.history.Register.Result;
@@ -30,7 +32,8 @@ import java.util.List;
 
 /// The real key-value store, used as a set of registers. Its revision files are on the member's
 /// disk, and are compacted and cleaned every so often.
-final class KvRegisters implements RegisterStateMachine<KvResult> {
+final class KvRegisters
+        implements RegisterStateMachine<KvResult>, Incremental, StateFiles.Owner, Digesting {
     private static final int FILE_BYTES = 2_000;
     private static final int ENTRIES_PER_COMPACTION = 100;
 
@@ -139,13 +142,22 @@ final class KvRegisters implements RegisterStateMachine<KvResult> {
     }
 
     @Override
-    public SnapshotMerger merger() {
+    public Incremental.Merger merger() {
         return store.merger();
     }
 
+    /// A file that could not be read counts as damaged, and is not offered. There is no task here
+    /// that repairs it, on the sender or on the receiver, so it is checked again instead.
     @Override
     public StateFiles files() {
-        return store.files();
+        return new PrefixedFiles(
+                store.files(),
+                snapshot -> {
+                    if (!store.upkeep().recheck().isEmpty()) {
+                        throw new IOException("a revision file is unreadable");
+                    }
+                    return snapshot;
+                });
     }
 
     @Override

@@ -10,11 +10,13 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.kv.store.model.WorkLimits;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.DiskFullException;
 
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -174,7 +176,7 @@ class CleaningTest {
     void offersToAFailingReceiverCauseFewFiles() throws IOException {
         for (var index = 1; index <= 100; index++) {
             replica.applyThrough(index);
-            replica.store.files().open().close();
+            replica.store.files().open(EntryId.NONE, InputStream.nullInputStream()).close();
         }
 
         assertThat(replica.disk.list()).hasSizeLessThan(30);

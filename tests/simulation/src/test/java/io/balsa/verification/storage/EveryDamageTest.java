@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -103,7 +104,7 @@ class EveryDamageTest {
     void isRepairedFromAMemberWhoseFilesEndElsewhere(Damage damage) throws Exception {
         var other = new Replica(LOG, 0);
         other.applyThrough(7);
-        other.store.files().open().close();
+        other.store.files().open(EntryId.NONE, InputStream.nullInputStream()).close();
         other.applyThrough(COMMANDS);
         var content = other.content();
 

@@ -14,11 +14,13 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.kv.store.mvcc.CompactedRevisionException;
+import io.balsa.raft.model.EntryId;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -56,7 +58,7 @@ class MutatedRevisionFilesTest {
         replica.runThrough(LOG.size());
         replica.checkpoint();
         other.applyThrough(7);
-        other.store.files().open().close();
+        other.store.files().open(EntryId.NONE, InputStream.nullInputStream()).close();
         other.applyThrough(LOG.size());
     }
 

@@ -13,12 +13,14 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.log.disk.MemoryDisk;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.testkit.world.ReadFaults;
 
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +51,7 @@ class ReceivedFilesTest {
         var replica = new Replica(LOG, 0);
         for (var index : indexes) {
             replica.applyThrough(index);
-            replica.store.files().open().close();
+            replica.store.files().open(EntryId.NONE, InputStream.nullInputStream()).close();
         }
         replica.checkpoint();
         return replica;
@@ -162,7 +164,11 @@ class ReceivedFilesTest {
     @Test
     void theRestOfAnAbandonedTransferIsDeletedOnceACheckpointCoversIt() throws IOException {
         var replica = withFilesEndingAt(5);
-        try (var outgoing = withFilesEndingAt(PUTS).store.files().open();
+        try (var outgoing =
+                        withFilesEndingAt(PUTS)
+                                .store
+                                .files()
+                                .open(EntryId.NONE, InputStream.nullInputStream());
                 var incoming = replica.store.files().receive(outgoing.files())) {
             incoming.write(outgoing.files().getFirst(), ByteBuffer.allocate(10));
         }

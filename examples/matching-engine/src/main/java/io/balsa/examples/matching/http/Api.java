@@ -6,9 +6,9 @@ import io.balsa.examples.matching.machine.Exchange;
 import io.balsa.raft.Consistency;
 
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.function.Supplier;
 
 /// The routes. Every member serves all of them, except the two that change the membership, which
 /// only the leader serves. Members forward writes to the leader.
@@ -102,7 +102,7 @@ public final class Api {
         return value == null ? "" : value;
     }
 
-    private <T> CompletableFuture<T> query(Consistency consistency, Supplier<T> read) {
+    private <T> CompletableFuture<T> query(Consistency consistency, Callable<T> read) {
         return engine.node().read(consistency, read);
     }
 

@@ -2,16 +2,15 @@ package io.balsa.examples.matching.http;
 
 import io.balsa.examples.matching.machine.Exchange;
 import io.balsa.examples.matching.machine.Outcome;
-import io.balsa.raft.node.Node;
-import io.balsa.raft.transport.PeerAddress;
+import io.balsa.raft.RaftNode;
 
 /// The member as the [Api] uses it.
 public interface Engine {
-    Node<Outcome> node();
+    RaftNode<Outcome> node();
 
     /// The state machine that the node replicates. Only to be called in reads.
     Exchange exchange();
 
     /// The member's address for other members.
-    PeerAddress raftAddress();
+    Address raftAddress();
 }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipChange;
-import io.balsa.raft.transport.PeerAddress;
 
 import java.time.Duration;
 import java.util.Map;
@@ -50,7 +49,7 @@ final class MembershipRoutes {
                         : address(JsonRequests.required(body, "addr"), 0);
         var membership = engine.node().membership();
         var entry = membership.addLearner(id, address.toString(), false).get();
-        var _ = membership.awaitCaughtUp(id, LAG_ENTRIES_MAX, TIMEOUT, _ -> {}).get();
+        var _ = membership.awaitCaughtUp(id, LAG_ENTRIES_MAX, TIMEOUT).get();
         return JsonResponses.changed(entry.id(), entry.membership());
     }
 
@@ -83,10 +82,10 @@ final class MembershipRoutes {
         return MemberId.of(value.longValue());
     }
 
-    private static PeerAddress address(JsonNode value, int distance) throws BadRequest {
+    private static Address address(JsonNode value, int distance) throws BadRequest {
         try {
-            var address = PeerAddress.parse(value.asText());
-            return new PeerAddress(address.host(), address.port() + distance);
+            var address = Address.parse(value.asText());
+            return new Address(address.host(), address.port() + distance);
         } catch (IllegalArgumentException e) {
             throw new BadRequest(String.valueOf(e.getMessage()));
         }

@@ -2,6 +2,7 @@ package io.balsa.examples.matching.machine;
 
 import io.balsa.examples.matching.book.Order;
 import io.balsa.examples.matching.book.OrderBook;
+import io.balsa.raft.Snapshotting;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
@@ -19,7 +20,7 @@ import java.util.TreeMap;
 /// member.
 ///
 /// Commands and queries come from one thread at a time, as [StateMachine] guarantees.
-public final class Exchange implements StateMachine<Outcome> {
+public final class Exchange implements StateMachine<Outcome>, Snapshotting {
     private OrderBook book = new OrderBook();
     private SortedMap<String, String> values = new TreeMap<>();
 

@@ -2,17 +2,17 @@ package io.balsa.raft.node.apply;
 
 import static io.balsa.raft.core.Check.check;
 
-import io.balsa.raft.StateMachine;
-import io.balsa.raft.StateMachine.UnavailableException;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.balsa.raft.core.PersistedState;
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.ContractViolation;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.digest.EntriesDigest;
+import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
 import io.balsa.raft.spi.Entry;
@@ -21,25 +21,26 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.util.function.BiConsumer;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
 
 /// The state machine and what it has applied: the last entry, the membership at that entry, and a
 /// digest of the entries. Confined to the apply lane, except for [#index].
 final class AppliedState<R> {
-    private final StateMachine<R> machine;
+    private final Machine<R> machine;
     private final Observer observer;
-    private final boolean digestsFirstEntry;
+
     private final EntriesDigest entries = new EntriesDigest();
     private volatile long index;
     private long term;
+
+    /// The results of a batch that [#apply] has yet to pass.
+    private Iterator<R> batch = Collections.emptyIterator();
+
     private MembershipEntry membership = new MembershipEntry(EntryId.NONE, Membership.NONE);
 
-    /// @param digestsFirstEntry false if the initial members may know each other by different
-    ///   addresses, as hosts do
-    AppliedState(StateMachine<R> machine, Observer observer, boolean digestsFirstEntry) {
-        this.digestsFirstEntry = digestsFirstEntry;
+    AppliedState(Machine<R> machine, Observer observer) {
         this.machine = machine;
         this.observer = observer;
     }
@@ -98,27 +99,64 @@ final class AppliedState<R> {
         snapshots.consider(machine, new SnapshotMetadata(last(), membership));
     }
 
-    /// Applies the next entry. The result of a command goes to `onResult`.
-    void apply(Entry entry, BiConsumer<EntryId, R> onResult) {
+    /// Passes the commands from `first` on to a state machine that takes batches. A batch ends
+    /// where a digest is due.
+    void beginBatch(List<Entry> run, int first) {
+        var end = first;
+        while (end < run.size()
+                && run.get(end).kind() == Entry.Kind.COMMAND
+                && machine.batches(run.get(end))
+                && (end == first || !EntriesDigest.isEnd(run.get(end - 1).id().index()))) {
+            end++;
+        }
+        if (end > first) {
+            batch = machine.applyAll(run.subList(first, end)).iterator();
+        }
+    }
+
+    /// Whether the state machine is ahead of [#index].
+    boolean isInBatch() {
+        return batch.hasNext();
+    }
+
+    /// Applies the next entry, and returns the result of a command.
+    @Nullable R apply(Entry entry) {
         var id = entry.id();
         check(id.index() == index + 1, "entries are applied in order, each once");
-        switch (entry.kind()) {
-            case COMMAND -> {
-                observer.onApply(id);
-                var result = apply(id, entry.payload());
-                add(entry);
-                observer.onApplied(entry);
-                onResult.accept(id, result);
-            }
-            case MEMBERSHIP -> {
-                membership = new MembershipEntry(id, MembershipFormat.decode(entry.payload()));
-                add(entry);
-                if (id.index() == 1 && !digestsFirstEntry) {
-                    entries.beginAt(2);
-                }
-            }
-            case BLANK -> add(entry);
+        if (entry.kind() == Entry.Kind.COMMAND) {
+            return applyCommand(entry);
         }
+        if (entry.kind() == Entry.Kind.MEMBERSHIP) {
+            membership = new MembershipEntry(id, MembershipFormat.decode(entry.payload()));
+        }
+        add(id.index() == 1 ? withoutAddresses(entry) : entry);
+        return null;
+    }
+
+    private R applyCommand(Entry entry) {
+        observer.onApply(entry.id());
+        try {
+            var result =
+                    batch.hasNext() ? batch.next() : machine.apply(entry.id(), entry.payload());
+            add(entry);
+            observer.onApplied(entry);
+            return result;
+        } catch (Machine.Refusal refusal) {
+            add(entry);
+            throw refusal;
+        }
+    }
+
+    /// Each initial member writes the first entry itself, and may know the others by other
+    /// addresses.
+    private Entry withoutAddresses(Entry first) {
+        return new Entry(first.id(), first.kind(), UTF_8.encode(membership().toString()));
+    }
+
+    /// Goes to the state that a state machine on disk has without a snapshot. The membership may
+    /// then be ahead, until the log is applied again.
+    void reopen() {
+        moveTo(machine.reopen());
     }
 
     private void add(Entry entry) {
@@ -127,37 +165,9 @@ final class AppliedState<R> {
         index = entry.id().index();
     }
 
-    private R apply(EntryId id, ByteBuffer command) {
-        try {
-            return machine.apply(id, command);
-        } catch (ContractViolation
-                | OutOfMemoryError
-                | UncheckedIOException
-                | UnavailableException e) {
-            throw e; // Not caused by the command.
-        } catch (RuntimeException | Error e) {
-            throw new IllegalStateException(
-                    ("the state machine threw %s while applying entry %d (term"
-                                    + " %d). Every member has this entry and will stop at it,"
-                                    + " now and on every restart: on all members, change apply"
-                                    + " to return an error result for such a command")
-                            .formatted(e, id.index(), id.term()),
-                    e);
-        }
-    }
-
     /// Replaces the state by that of a snapshot.
     void restore(SnapshotMetadata snapshot, InputStream content) throws IOException {
-        try {
-            machine.restore(content);
-        } catch (ContractViolation | OutOfMemoryError e) {
-            throw e;
-        } catch (RuntimeException | Error e) {
-            throw new IllegalStateException(
-                    "the state machine threw %s while restoring the snapshot of %s"
-                            .formatted(e, snapshot.last()),
-                    e);
-        }
+        machine.restore(content);
         observer.onRestore(snapshot);
         moveTo(snapshot.last());
         membership = snapshot.membership();

@@ -5,7 +5,6 @@ import static io.balsa.raft.core.Check.check;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.RaftException;
-import io.balsa.raft.StateMachine.UnavailableException;
 import io.balsa.raft.core.PersistedState;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.snapshot.SnapshotStore;
@@ -16,6 +15,10 @@ import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.apply.PendingRequest.Command;
 import io.balsa.raft.node.digest.EntriesDigest;
+import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.machine.Machine.StorageFault;
+import io.balsa.raft.node.machine.Machine.UnavailableException;
+import io.balsa.raft.node.runtime.Callbacks;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
 import io.balsa.raft.node.snapshot.InstallFailure;
@@ -35,8 +38,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.BiConsumer;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -64,12 +68,20 @@ import java.util.function.Consumer;
 /// - [#completedIndex] trails the applied index: it advances after each work item, when its futures
 ///   are complete. The event loop uses it to batch proposals.
 ///
+/// **The log.** This lane runs application code, which may interrupt it, so it never reads the log.
+/// The read lane does that for it, while the work that needs the entries waits.
+///
 /// **Failures and crashes.** An exception from the state machine or a store stops the lane
 /// immediately, because the state may be inconsistent, and fails the member. An exception from a
-/// query fails only that read. The lane persists nothing itself: after a crash, it resumes from the
-/// later of the latest snapshot and a durable state machine's last applied entry, and replays the
-/// log as the commit index becomes known. For the same reason, a shutdown may abandon queued work
-/// after a short grace period; [#failAll] then fails the remaining futures.
+/// query fails only that read. After a [Machine.StorageFault], the lane instead rebuilds the state
+/// from the latest snapshot and the log. Until it is back where it was, it runs no read and takes
+/// no snapshot, so nobody sees the state go back.
+///
+/// The lane persists nothing itself: after a crash, it resumes from the later of the latest
+/// snapshot and a durable state machine's last applied entry, and replays the log as the commit
+/// index becomes known. For the same reason, a shutdown may abandon queued work after a short grace
+/// period; [#failAll] then fails the remaining futures.
+
 public final class Applier<R> {
     private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
 
@@ -79,7 +91,7 @@ public final class Applier<R> {
     /// Callbacks can keep adding work, and the lane may share its thread with others.
     private static final int ITEMS_PER_RUN_MAX = 1_024;
 
-    /// On a host, a run gives its thread to other groups after this time.
+    /// A run gives its thread to other groups after this time.
     private static final long SLICE_NANOS = 10_000_000;
 
     /// While entries are fast, the clock is read only once in this many.
@@ -87,6 +99,9 @@ public final class Applier<R> {
 
     /// The pause before a command is applied again whose state was unavailable.
     private static final long RETRY_NANOS = 100_000_000;
+
+    /// Each further storage fault doubles that pause, up to this.
+    private static final long RETRY_NANOS_MAX = 10_000_000_000L;
 
     /// Work for the apply lane.
     sealed interface Work<R> {
@@ -99,6 +114,15 @@ public final class Applier<R> {
 
         /// Apply entries up to `index`. If `entries` is null, read them from disk.
         record Apply<R>(long index, @Nullable List<Entry> entries) implements Work<R> {}
+
+        /// Apply entries up to `index`, once the read lane has the next ones.
+        record Fetch<R>(long index, CompletableFuture<List<Entry>> entries) implements Work<R> {}
+
+        /// Open a state machine that has no snapshot to restore.
+        record Open<R>() implements Work<R> {}
+
+        /// Rebuild the state, because damage was found.
+        record Rebuild<R>(StorageFault fault) implements Work<R> {}
 
         /// Restore the latest snapshot, which covers at least `metadata`.
         record Restore<R>(SnapshotMetadata metadata) implements Work<R> {}
@@ -117,7 +141,9 @@ public final class Applier<R> {
     private final DirectReads direct = new DirectReads(this::isIdle, this::enqueueReads);
     private final Lane lane;
     private final NodeRuntime runtime;
-    private final boolean hasHost;
+    private final Machine<R> machine;
+    private final Logger log;
+    private final Executor logReader;
     private final AppliedState<R> state;
     private final LogStore store;
     private final @Nullable SnapshotStore snapshotStore;
@@ -130,7 +156,7 @@ public final class Applier<R> {
     private volatile long completedIndex;
     private Consumer<PeerMessage.AppliedDigest> onSpan = _ -> {};
     private volatile Runnable onRun = () -> {};
-    private final BiConsumer<EntryId, R> onResult = this::completeCaller;
+    private volatile Runnable fetchSnapshot = () -> {};
     private final Consumer<List<PendingRequest.Read<?>>> readRunner = this::runReads;
     private long appliedCommands;
 
@@ -142,10 +168,23 @@ public final class Applier<R> {
     /// The rest of the work at which the last slice ended. It precedes the queue.
     private volatile @Nullable Work<R> interrupted;
 
-    /// How far to apply once the state is available again; 0 unless the lane waits for that.
-    private long blockedThrough;
+    /// The last entry that the event loop has passed to this lane.
+    private long committedIndex;
+
+    /// Whether the lane applies nothing before `retryAt`.
+    private volatile boolean isPaused;
 
     private long retryAt;
+
+    /// Whether the state must be rebuilt.
+    private volatile boolean isDamaged;
+
+    /// The applied index before the state was damaged.
+    private volatile long rebuildsThrough;
+
+    /// The recent storage faults.
+    private int faults;
+
     private long listenerWakeAt = Long.MAX_VALUE;
 
     private long sliceEnd;
@@ -165,27 +204,39 @@ public final class Applier<R> {
 
     /// @param found the state recovered from disk
     /// @param snapshots null if this member takes none
+    /// @param logReader runs tasks that read the log
     public Applier(
             RaftSetup<R> setup,
             PersistedState found,
             @Nullable SnapshotBuilder snapshots,
+            Executor logReader,
             Consumer<Throwable> onFailure) {
-        lane =
-                setup.environment()
-                        .runtime()
-                        .lane("apply", () -> direct.runExclusively(this::runAndNotify));
-        hasHost = setup.environment().hosting() != null;
         runtime = setup.environment().runtime();
-        state = new AppliedState<>(setup.machine(), setup.environment().observer(), !hasHost);
+        lane = runtime.lane("apply", () -> direct.runExclusively(this::runAndNotify));
+        machine = Machine.of(setup.machine());
+        log = setup.environment().logger(LOG);
+        state = new AppliedState<>(machine, setup.environment().observer());
         store = setup.environment().store();
-        inDoubt = new CommandsInDoubt<>(store);
+        inDoubt = new CommandsInDoubt<>(store, logReader, runtime::callBack);
         snapshotStore = setup.environment().snapshots();
         this.snapshots = snapshots;
+        this.logReader = logReader;
         this.onFailure = onFailure;
         var ahead = state.resume(found);
         if (ahead != null) {
             restore(ahead);
+        } else if (machine.recovers()) {
+            queue.add(new Work.Open<>());
         }
+        machine.onDamage(fault -> {
+            queue.add(new Work.Rebuild<>(fault));
+            lane.wake();
+        });
+    }
+
+    /// Sets how the leader is asked for its snapshot, when this member's own does not help.
+    public void onUnusableSnapshot(Runnable fetchSnapshot) {
+        this.fetchSnapshot = fetchSnapshot;
     }
 
     /// Passes a digest of the applied entries to `listener` at the end of each span, on the apply
@@ -245,7 +296,7 @@ public final class Applier<R> {
     }
 
     private boolean isIdle() {
-        return nextWork() == null && !isClosed && isLate == null;
+        return nextWork() == null && isIntact() && !isClosed && isLate == null;
     }
 
     /// Falls back to running reads on the lane.
@@ -276,7 +327,7 @@ public final class Applier<R> {
     /// Schedules a run at this time at the latest, even without work. Only call this on the lane.
     public void wakeAt(long nanos) {
         listenerWakeAt = nanos;
-        lane.wakeAt(blockedThrough == 0 ? nanos : Math.min(nanos, retryAt));
+        lane.wakeAt(isPaused ? Math.min(nanos, retryAt) : nanos);
     }
 
     /// The work in progress, or the next; null if there is none. Can be called on any thread.
@@ -284,6 +335,22 @@ public final class Applier<R> {
         var now = current;
         var next = now == null ? interrupted : now;
         return next == null ? queue.peek() : next;
+    }
+
+    /// Whether the lane waits to repeat a command or a rebuild. Can be called on any thread.
+    boolean isPaused() {
+        return isPaused;
+    }
+
+    /// Whether the state is that of [#appliedIndex], and not being rebuilt. Can be called on any
+    /// thread.
+    public boolean isIntact() {
+        return !isDamaged && state.index() >= rebuildsThrough;
+    }
+
+    /// Changes whenever an entry is applied, also during a rebuild. Can be called on any thread.
+    long progress() {
+        return state.index();
     }
 
     /// The thread that is running the lane; null if it is idle. Can be called on any thread.
@@ -334,8 +401,9 @@ public final class Applier<R> {
         return taken;
     }
 
+    /// Never decreases. Can be called on any thread.
     public long appliedIndex() {
-        return state.index();
+        return Math.max(state.index(), rebuildsThrough);
     }
 
     /// The futures of all commands up to this index have been completed.
@@ -356,25 +424,26 @@ public final class Applier<R> {
     /// One run of the lane.
     public void run() {
         thread = Thread.currentThread();
-        if (hasHost) {
-            checkedAt = runtime.now();
-            sliceEnd = checkedAt + SLICE_NANOS;
-            readNanos = 0;
-        }
+        checkedAt = runtime.now();
+        sliceEnd = checkedAt + SLICE_NANOS;
+        readNanos = 0;
         try {
-            if (blockedThrough > 0 && !isClosed) {
-                retry();
+            if (isPaused && !isClosed) {
+                retryIfDue();
             }
             for (var done = 0; !isClosed && !mustAbandon(); done++) {
+                var rest = interrupted;
+                if (rest != null && !isReady(rest)) {
+                    return; // What it waits for wakes the lane.
+                }
                 var mustYield =
                         done == ITEMS_PER_RUN_MAX
-                                || (done > 0 && interrupted != null)
+                                || (done > 0 && rest instanceof Work.Apply)
                                 || readNanos >= SLICE_NANOS;
                 if (mustYield && isLate == null) {
                     lane.wake();
                     return;
                 }
-                var rest = interrupted;
                 var work = rest == null ? queue.poll() : rest;
                 if (work == null) {
                     return;
@@ -383,8 +452,8 @@ public final class Applier<R> {
                 if (rest != null) {
                     interrupted = null;
                 }
-                execute(work);
-                completedIndex = state.index();
+                attempt(work);
+                completedIndex = appliedIndex();
             }
         } catch (IOException | RuntimeException | Error e) {
             isClosed = true;
@@ -396,6 +465,32 @@ public final class Applier<R> {
         }
     }
 
+    private boolean isReady(Work<R> work) {
+        return work instanceof Work.Fetch<R> fetch
+                ? fetch.entries().isDone()
+                : work instanceof Work.Apply || hasNoView();
+    }
+
+    /// A view must not outlive the state that it shows, so one that is being written is aborted.
+    private boolean hasNoView() {
+        return snapshots == null || snapshots.abort(lane::wake);
+    }
+
+    private void attempt(Work<R> work) throws IOException {
+        try {
+            execute(work);
+        } catch (UnavailableException unavailable) {
+            pause(RETRY_NANOS);
+            afterApply();
+        } catch (StorageFault fault) {
+            onFault(fault);
+        }
+        Callbacks.clearInterrupt();
+        if (!inDoubt.isEmpty() && isIntact()) {
+            inDoubt.resolve(state.last());
+        }
+    }
+
     private void execute(Work<R> work) throws IOException {
         switch (work) {
             case Work.Expect<R>(var first, var callers) ->
@@ -403,6 +498,9 @@ public final class Applier<R> {
             case Work.Resolve<R>(var term, var afterIndex, var callers) ->
                     inDoubt.add(term, afterIndex, callers);
             case Work.Apply<R>(var index, var entries) -> onApply(index, entries);
+            case Work.Fetch<R>(var index, var entries) -> onFetched(index, entries);
+            case Work.Open<R>() -> onOpen();
+            case Work.Rebuild<R>(var fault) -> onFault(fault);
             case Work.Restore<R>(var metadata) -> onRestore(metadata);
             case Work.CheckSnapshot<R>() -> considerNow();
             case Work.Read<R>(var index, var queries) -> onRead(index, queries);
@@ -412,73 +510,120 @@ public final class Applier<R> {
                 reads.end(index);
             }
         }
-        clearInterrupt();
-        if (!inDoubt.isEmpty()) {
-            inDoubt.resolve(state.last());
-            clearInterrupt();
+    }
+
+    // ---- Faults ----
+
+    private void pause(long nanos) {
+        isPaused = true;
+        retryAt = runtime.now() + nanos;
+        wakeAt(listenerWakeAt);
+    }
+
+    private void onFault(StorageFault fault) {
+        if (isDamaged && isPaused) {
+            return;
         }
+        faults = faults > 0 && runtime.now() - retryAt < 6 * RETRY_NANOS_MAX ? faults + 1 : 1;
+        var nanos = Math.min(RETRY_NANOS_MAX, RETRY_NANOS << Math.min(faults - 1, Byte.SIZE));
+        log.error(
+                "{}. Rebuilding the state in {} ms, from {}",
+                fault.getMessage(),
+                nanos / 1_000_000,
+                faults == 1
+                        ? "the latest snapshot and the log"
+                        : "a snapshot of the leader if one arrives");
+        rebuildsThrough = appliedIndex();
+        isDamaged = true;
+        if (faults > 1) {
+            fetchSnapshot.run();
+        }
+        pause(nanos);
     }
 
-    /// A state machine or a callback may have restored the interrupt status. With it, the next read
-    /// of the log or of a snapshot would close the file.
-    private static void clearInterrupt() {
-        var _ = Thread.interrupted();
-    }
-
-    /// A snapshot that was received meanwhile skips the command.
-    private void retry() throws IOException {
+    /// A snapshot that was received meanwhile skips a command whose state was unavailable.
+    private void retryIfDue() {
         var now = runtime.now();
-        if (now >= retryAt) {
-            var index = blockedThrough;
-            blockedThrough = 0;
-            var latest = snapshotStore == null ? null : snapshotStore.latest();
-            if (latest != null) {
-                onRestore(latest);
-            }
+        if (now >= retryAt && interrupted == null) {
+            isPaused = false;
             reads.expire(now);
-            onApply(index, null);
-            completedIndex = state.index();
+            interrupted = new Work.Open<>();
+        } else if (now >= retryAt) {
+            retryAt = now + RETRY_NANOS;
         }
         wakeAt(listenerWakeAt > now ? listenerWakeAt : Long.MAX_VALUE);
     }
 
-    private void onApply(long index, @Nullable List<Entry> entries) throws IOException {
-        try {
-            if (blockedThrough > 0) {
-                blockedThrough = Math.max(blockedThrough, index);
-            } else {
-                applyThrough(index, entries);
-            }
-        } catch (UnavailableException _) {
-            blockedThrough = index;
-            retryAt = runtime.now() + RETRY_NANOS;
-            wakeAt(listenerWakeAt);
+    private void onOpen() throws IOException {
+        var latest = snapshotStore == null ? null : snapshotStore.latest();
+        if (latest != null && (isDamaged || latest.last().index() > state.index())) {
+            restoreLatest(latest);
+        } else if (latest == null && machine.recovers()) {
+            state.reopen();
+            awaited.skipThrough(state.index());
         }
-        reads.runThrough(state.index(), readRunner);
-        considerNow();
+        isDamaged = false;
+        onApply(committedIndex, null);
     }
 
-    private void applyThrough(long index, @Nullable List<Entry> entries) throws IOException {
+    // ---- Entries ----
+
+    private void onApply(long index, @Nullable List<Entry> entries) {
+        committedIndex = Math.max(committedIndex, index);
+        if (!isPaused) {
+            applyThrough(index, entries);
+        }
+        afterApply();
+    }
+
+    private void afterApply() {
+        if (isIntact()) {
+            reads.runThrough(state.index(), readRunner);
+            considerNow();
+        }
+    }
+
+    private void applyThrough(long index, @Nullable List<Entry> entries) {
         if (entries != null && isNext(entries)) {
             applyAll(index, entries);
         }
-        while (state.index() < index && interrupted == null && !mustAbandon()) {
-            var more = store.read(state.index() + 1, index, READ_BYTES_MAX);
-            if (more.isEmpty()) {
-                return; // A snapshot has replaced them, and is restored next.
-            }
-            applyAll(index, more);
+        if (state.index() < index && interrupted == null) {
+            var first = state.index() + 1;
+            var fetched = new CompletableFuture<List<Entry>>();
+            interrupted = new Work.Fetch<>(index, fetched);
+            logReader.execute(() -> {
+                try {
+                    fetched.complete(store.read(first, index, READ_BYTES_MAX));
+                } catch (IOException failure) {
+                    fetched.completeExceptionally(failure);
+                }
+                lane.wake();
+            });
+        }
+    }
+
+    /// If there are none, a snapshot has replaced them, and is restored next.
+    private void onFetched(long index, CompletableFuture<List<Entry>> entries) throws IOException {
+        if (entries.isCompletedExceptionally()) {
+            throw (IOException) entries.exceptionNow();
+        }
+        if (!entries.resultNow().isEmpty()) {
+            onApply(index, entries.resultNow());
         }
     }
 
     private void applyAll(long index, List<Entry> entries) {
-        for (var entry : entries) {
-            if (mustAbandon()) {
-                return;
+        for (var next = (int) (state.index() + 1 - entries.getFirst().id().index());
+                next < entries.size();
+                next++) {
+            if (!state.isInBatch()) {
+                if (mustAbandon()) {
+                    return;
+                }
+                state.beginBatch(entries, next);
             }
-            var isNew = entry.id().index() > state.index();
-            apply(entry);
-            if (hasHost && isNew && isSliceOver()) {
+            apply(entries.get(next));
+            if (!state.isInBatch() && isSliceOver()) {
                 interrupted = new Work.Apply<>(index, entries);
                 return;
             }
@@ -503,17 +648,27 @@ public final class Applier<R> {
     }
 
     private void considerNow() {
-        if (snapshots != null) {
+        if (snapshots != null && isIntact()) {
             state.considerSnapshot(snapshots);
+        }
+    }
+
+    private void onRestore(SnapshotMetadata metadata) throws IOException {
+        committedIndex = Math.max(committedIndex, metadata.last().index());
+        if (metadata.last().index() <= state.index() || isDamaged) {
+            return;
+        }
+        if (hasNoView()) {
+            restoreLatest(metadata);
+            afterApply();
+        } else {
+            interrupted = new Work.Restore<>(metadata);
         }
     }
 
     /// The latest snapshot may be newer than the requested one; it then covers more committed
     /// entries.
-    private void onRestore(SnapshotMetadata metadata) throws IOException {
-        if (metadata.last().index() <= state.index()) {
-            return;
-        }
+    private void restoreLatest(SnapshotMetadata metadata) throws IOException {
         var store = requireNonNull(snapshotStore, "an installed snapshot came from a store");
         try (var snapshot = requireNonNull(store.open(), "an installed snapshot exists");
                 var content = snapshot.stream()) {
@@ -539,19 +694,26 @@ public final class Applier<R> {
         if (snapshots != null) {
             snapshots.resetCounts();
         }
-        reads.runThrough(state.index(), readRunner);
     }
 
     private void apply(Entry entry) {
         var id = entry.id();
-        if (id.index() <= state.index()) {
-            return; // Covered by the restored snapshot.
-        }
         if (id.term() > state.term()) {
             awaited.enter(id.term());
         }
-        state.apply(entry, onResult);
-        clearInterrupt();
+        try {
+            var result = state.apply(entry);
+            var caller = entry.kind() == Entry.Kind.COMMAND ? takeCaller(id) : null;
+            if (caller != null) {
+                caller.complete(id, result);
+            }
+        } catch (Machine.Refusal refusal) {
+            var caller = takeCaller(id);
+            if (caller != null) {
+                caller.fail(refusal.reason());
+            }
+        }
+        Callbacks.clearInterrupt();
         if (EntriesDigest.isEnd(id.index())) {
             onSpan.accept(digest());
         }
@@ -560,45 +722,41 @@ public final class Applier<R> {
         }
     }
 
-    private void completeCaller(EntryId id, R result) {
+    private @Nullable Command<R> takeCaller(EntryId id) {
         appliedCommands++;
-        var caller = awaited.take(id);
-        if (caller != null) {
-            caller.complete(id, result);
-        }
+        return awaited.take(id);
     }
 
+    // ---- Reads ----
+
     private void onRead(long index, List<PendingRequest.Read<?>> queries) {
-        if (index <= state.index()) {
+        if (index <= state.index() && isIntact()) {
             runReads(queries);
         } else {
             reads.add(index, queries);
         }
     }
 
-    /// On a host, the reads that do not fit into the slice are queued again.
+    /// The reads that do not fit into the slice are queued again.
     private void runReads(List<PendingRequest.Read<?>> queries) {
-        if (!hasHost || isLate != null) {
-            queries.forEach(PendingRequest.Read::run);
-            return;
-        }
         var begun = runtime.now() - readNanos;
         for (var next = 0; next < queries.size(); next++) {
-            if (readNanos >= SLICE_NANOS) {
+            if ((readNanos >= SLICE_NANOS && isLate == null) || isDamaged) {
                 queue.add(new Work.Read<>(0, queries.subList(next, queries.size())));
                 return;
             }
-            queries.get(next).run();
+            var thrown = queries.get(next).run();
+            if (thrown != null && machine.isStorageFault(thrown)) {
+                onFault(new StorageFault("a query threw " + thrown, thrown));
+            }
             readNanos = runtime.now() - begun;
         }
     }
 
-    /// Stops the lane. Returns false if the current run takes longer than `nanos`.
-    public boolean closeWithin(long nanos) {
-        return lane.closeWithin(nanos);
-    }
+    // ---- Shutdown ----
 
-    /// Stops the lane. No read uses the state machine afterwards.
+    /// Stops the lane, and waits for the application's code on it. No read uses the state machine
+    /// afterwards.
     public void close() {
         lane.close();
         direct.runExclusively(() -> isClosed = true);
@@ -617,11 +775,9 @@ public final class Applier<R> {
             switch (work) {
                 case Work.Expect<R>(_, var late) -> callers.addAll(late);
                 case Work.Resolve<R>(_, _, var late) -> callers.addAll(late);
-                case Work.Apply<R> _,
-                        Work.Restore<R> _,
-                        Work.CheckSnapshot<R> _,
-                        Work.End<R> _ -> {}
+
                 case Work.Read<R>(var index, var queries) -> reads.add(index, queries);
+                default -> {}
             }
         }
         callers.forEach(caller -> caller.fail(maybeApplied));
@@ -647,6 +803,7 @@ public final class Applier<R> {
         }
 
         private void checkNotStopping() throws IOException {
+            Callbacks.clearInterrupt();
             if (isLate != null) {
                 throw new IOException("the member is stopping");
             }

@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Detects a blocked apply lane: a command, read or callback is slow, or waits for this member.
-/// Logs the lane's stack and fails expired reads. Runs on the event loop only.
+/// Logs the lane's stack and fails expired reads. Runs on the event loop only, except for [#arm].
 public final class ApplyMonitor {
-    /// How long one work item may take before a warning is logged.
+    /// How long one work item may take before the lane counts as stalled.
     static final long WARN_AFTER_NANOS = 2_000_000_000L;
 
     /// The minimum interval between warnings.
@@ -29,6 +29,12 @@ public final class ApplyMonitor {
     private long appliedIndex;
     private long since;
     private long pollAt;
+    private boolean isStalled;
+
+    /// Whether the event loop polls within [#POLL_NANOS], for reads that have bypassed it.
+    private volatile boolean isArmed;
+
+    private long disarmAt = Long.MAX_VALUE;
     private long directPollAt = Long.MIN_VALUE;
     private long silentUntil = Long.MIN_VALUE;
 
@@ -45,35 +51,52 @@ public final class ApplyMonitor {
             directPollAt = now + POLL_NANOS;
             applier.expireDirectReads(now);
         }
-        var next = applier.nextWork();
-        var applied = applier.appliedIndex();
+        if (now >= disarmAt) {
+            isArmed = false;
+            disarmAt = Long.MAX_VALUE;
+        } else if (disarmAt == Long.MAX_VALUE && isArmed) {
+            disarmAt = now + POLL_NANOS;
+        }
+        var next = applier.isPaused() ? applier : applier.nextWork();
+        var applied = applier.progress();
         if (next == null || next != work || applied != appliedIndex) {
             work = next;
             appliedIndex = applied;
+            isStalled = false;
             since = now;
             pollAt = now + POLL_NANOS;
         } else if (now >= pollAt) {
             pollAt = now + POLL_NANOS;
             applier.expireReads(now);
+            isStalled = now - since >= WARN_AFTER_NANOS;
             warn(now);
         }
     }
 
-    /// Whether there is nothing to monitor until the lane gets more work.
-    public boolean isIdle() {
-        return work == null && !applier.hasDirectReads();
+    public boolean isStalled() {
+        return isStalled;
+    }
+
+    /// A read has bypassed the event loop. Returns whether that must be woken to enforce its
+    /// timeout.
+    public boolean arm() {
+        if (isArmed) {
+            return false;
+        }
+        isArmed = true;
+        return true;
     }
 
     /// The time of the next check.
     public long deadline() {
-        return pollAt;
+        return work == null && !applier.hasDirectReads() ? disarmAt : Math.min(disarmAt, pollAt);
     }
 
     private void warn(long now) {
         var thread = applier.thread();
         if (thread == null
                 || work instanceof Applier.Work.Restore // A restore may take arbitrarily long.
-                || now - since < WARN_AFTER_NANOS
+                || !isStalled
                 || now < silentUntil) {
             return;
         }

@@ -18,10 +18,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /// Commands that were forwarded to a leader which was replaced before it responded. Runs on the
-/// apply lane only.
+/// apply lane, except for the search.
 ///
 /// Only the leader of that term can have appended them. Once an entry of a later term is applied,
 /// the entries of that term are final: a command that is not among them was not applied and never
@@ -30,12 +31,14 @@ import java.util.function.Consumer;
 final class CommandsInDoubt<R> {
     private static final Logger LOG = LoggerFactory.getLogger(CommandsInDoubt.class);
 
-    /// The search delays later entries. It usually covers only those that were in flight.
+    /// The search delays other reads of the log. It usually covers only those that were in flight.
     private static final long SEARCH_BYTES_MAX = 32 << 20;
 
     private static final long READ_BYTES_MAX = 1 << 20;
 
     private final LogStore log;
+    private final Executor logReader;
+    private final Executor replies;
     private final SortedMap<Long, OfTerm<R>> byTerm = new TreeMap<>();
 
     /// Commands whose entries, if there are any, follow `afterIndex`.
@@ -46,8 +49,12 @@ final class CommandsInDoubt<R> {
         }
     }
 
-    CommandsInDoubt(LogStore log) {
+    /// @param logReader runs the search
+    /// @param replies fails the futures
+    CommandsInDoubt(LogStore log, Executor logReader, Executor replies) {
         this.log = log;
+        this.logReader = logReader;
+        this.replies = replies;
     }
 
     void add(long term, long afterIndex, List<Command<R>> callers) {
@@ -62,17 +69,21 @@ final class CommandsInDoubt<R> {
     void resolve(EntryId applied) {
         while (!byTerm.isEmpty() && byTerm.firstKey() < applied.term()) {
             var first = byTerm.pollFirstEntry();
-            var absent = absent(first.getKey(), first.getValue(), applied.index());
-            for (var caller : first.getValue().callers()) {
-                if (absent.contains(caller.command())) {
-                    CommandsAwaitingApply.supersede(caller);
-                } else {
-                    caller.fail(
-                            new RaftException.OutcomeUnknown(
-                                    "the leader changed before it responded; the command may have"
-                                            + " been applied"));
-                }
-            }
+            logReader.execute(() -> {
+                var absent = absent(first.getKey(), first.getValue(), applied.index());
+                replies.execute(
+                        () -> first.getValue().callers().forEach(caller -> fail(caller, absent)));
+            });
+        }
+    }
+
+    private void fail(Command<R> caller, Set<ByteBuffer> absent) {
+        if (absent.contains(caller.command())) {
+            CommandsAwaitingApply.supersede(caller);
+        } else {
+            caller.fail(
+                    new RaftException.OutcomeUnknown(
+                            "the leader changed before it responded; the command may have been applied"));
         }
     }
 

@@ -14,9 +14,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/// Runs reads on their callers' executors while the apply lane is idle
-/// ([io.balsa.raft.RequestOptions#readingOn]). These threads never wait for the lane.
+/// Runs reads on their callers' executors while the apply lane is idle . These threads never wait
+/// for the lane.
 final class DirectReads {
     /// Guards the state machine.
     private final ReentrantLock lock = new ReentrantLock();
@@ -108,11 +109,11 @@ final class DirectReads {
                 lane.accept(queries.subList(i, queries.size()));
                 return;
             }
-            completion.run();
+            var unused = completion.get();
         }
     }
 
-    private @Nullable Runnable evaluateIfIdle(Read<?> query) {
+    private @Nullable Supplier<@Nullable Throwable> evaluateIfIdle(Read<?> query) {
         if (lock.isHeldByCurrentThread() || !lock.tryLock()) {
             return null;
         }

@@ -1,11 +1,12 @@
 package io.balsa.raft.node.apply;
 
-import io.balsa.raft.DivergedException;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
+import io.balsa.raft.node.DivergedException;
 import io.balsa.raft.node.PeerMessage.AppliedDigest;
 import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.hosting.Hosting;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.monitor.CounterRecorder;
 
@@ -28,21 +29,20 @@ import java.util.concurrent.LinkedBlockingQueue;
 ///
 /// Runs on the apply lane only, except [#receive].
 public final class DivergenceCheck {
-    /// Members compare digests after being idle for this long.
+    /// Members compare digests after being idle for this long, for each member on the host: with
+    /// many, a group may become idle after every command.
     static final long IDLE_NANOS = 200_000_000;
 
+    private static final long IDLE_NANOS_MAX = 3_000_000_000L;
+
     /// The interval between further comparisons while idle: a message may have been lost, or a
-    /// member may have started. There are none on a host, whose idle groups are silent.
+    /// member may have started. There are none on a host with pings, whose idle groups are silent.
     static final long REPEAT_NANOS = 10_000_000_000L;
 
-    /// The idle time on a host, where a group may become idle after every command.
-    private static final long IDLE_ON_HOST_NANOS = 3_000_000_000L;
-
-    /// How many of its own digests a member keeps, for members that are behind.
+    /// How many of their own digests the members of a host keep, for members that are behind.
     private static final int KEPT_DIGESTS_MAX = 1_024;
 
-    /// The same on a host, where thousands of groups keep them.
-    private static final int KEPT_DIGESTS_ON_HOST_MAX = 16;
+    private static final int KEPT_DIGESTS_PER_MEMBER_MIN = 16;
 
     /// How many received digests may be queued. Further ones are dropped.
     private static final int WAITING_DIGESTS_MAX = 1_024;
@@ -55,7 +55,7 @@ public final class DivergenceCheck {
     private record Checkpoint(AppliedDigest own, SortedMap<MemberId, AppliedDigest> others) {}
 
     private final MemberId self;
-    private final boolean isHosted;
+    private final Hosting hosting;
     private final Logger log;
     private final PeerTransport.Link link;
     private final Applier<?> applier;
@@ -73,7 +73,7 @@ public final class DivergenceCheck {
             Applier<?> applier,
             CounterRecorder counterRecorder) {
         self = setup.member();
-        isHosted = setup.environment().hosting() != null;
+        hosting = setup.environment().hosting();
         log = setup.environment().logger(LOG);
         this.link = link;
         this.applier = applier;
@@ -103,12 +103,12 @@ public final class DivergenceCheck {
 
     private long broadcastWhenIdle(long now) {
         var index = applier.appliedIndex();
-        if (index != seenIndex) {
+        if (index != seenIndex || !applier.isIntact()) {
             seenIndex = index;
-            deadline = now + (isHosted ? IDLE_ON_HOST_NANOS : IDLE_NANOS);
+            deadline = now + Math.min(IDLE_NANOS_MAX, hosting.members() * IDLE_NANOS);
         } else if (now >= deadline) {
             broadcast(applier.digest());
-            deadline = isHosted ? Long.MAX_VALUE : now + REPEAT_NANOS;
+            deadline = hosting.liveness().isLive(self) ? Long.MAX_VALUE : now + REPEAT_NANOS;
         }
         return deadline;
     }
@@ -117,7 +117,8 @@ public final class DivergenceCheck {
         var known = checkpoints.get(own.lastIndex());
         if (known == null || !known.own().equals(own)) {
             checkpoints.put(own.lastIndex(), new Checkpoint(own, new TreeMap<>()));
-            if (checkpoints.size() > (isHosted ? KEPT_DIGESTS_ON_HOST_MAX : KEPT_DIGESTS_MAX)) {
+            while (checkpoints.size()
+                    > Math.max(KEPT_DIGESTS_PER_MEMBER_MIN, KEPT_DIGESTS_MAX / hosting.members())) {
                 checkpoints.pollFirstEntry();
             }
         }

@@ -3,11 +3,13 @@ package io.balsa.raft.node.apply;
 import io.balsa.raft.Applied;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.node.runtime.Callbacks;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -54,7 +56,8 @@ public sealed interface PendingRequest {
         }
 
         /// The request was applied as the entry `id`, with this result.
-        void complete(EntryId id, R result) {
+        @SuppressWarnings("NullAway") // A state machine may return null only if R allows it.
+        void complete(EntryId id, @Nullable R result) {
             if (future != null) {
                 future.complete(new Applied<>(id, detached(result)));
             }
@@ -88,9 +91,9 @@ public sealed interface PendingRequest {
 
     /// A read of the state machine.
     ///
-    /// @param reader see [io.balsa.raft.RequestOptions#readingOn]; null for none
+    /// @param reader runs the query if the apply lane is idle; null for none
     record Read<T>(
-            Supplier<T> query,
+            Callable<T> query,
             CompletableFuture<T> future,
             long expiry,
             @Nullable Executor reader,
@@ -102,21 +105,30 @@ public sealed interface PendingRequest {
             reads.stream().filter(read -> read.expiry <= now).forEach(Read::expire);
         }
 
-        /// Runs the query and completes the future, unless it is already complete.
-        void run() {
-            evaluate().run();
+        /// Runs the query and completes the future, unless it is already complete. Returns what the
+        /// query has thrown, if anything.
+        @Nullable Throwable run() {
+            var thrown = evaluate().get();
+            Callbacks.clearInterrupt();
+            return thrown;
         }
 
         /// Runs the query, unless the future is already complete. Returns a task that completes it.
-        Runnable evaluate() {
+        Supplier<@Nullable Throwable> evaluate() {
             if (future.isDone()) {
-                return () -> {};
+                return () -> null;
             }
             try {
-                var found = detached(query.get());
-                return () -> future.complete(found);
-            } catch (RuntimeException | Error e) {
-                return () -> future.completeExceptionally(e);
+                var found = detached(Callbacks.call("a query", query));
+                return () -> {
+                    future.complete(found);
+                    return null;
+                };
+            } catch (Callbacks.Failure failure) {
+                return () -> {
+                    future.completeExceptionally(failure.thrown());
+                    return failure.thrown();
+                };
             }
         }
 

@@ -1,6 +1,6 @@
-/// What the members of many Raft groups in one process share, through their
-/// [io.balsa.raft.node.Hosting]. `RaftHost` in `raft/host` provides all of it; applications do not
-/// use this package.
+/// What a host shares among its members: budgets, permits, and what it knows of other hosts.
+///
+/// Start with [Host].
 @NullMarked
 package io.balsa.raft.node.hosting;
 

@@ -5,27 +5,22 @@ import io.balsa.raft.RaftState;
 import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.GroupMembership.CatchUpProgress;
 import io.balsa.raft.node.apply.RejectionExceptions;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Objects;
 import java.util.concurrent.CompletionException;
-import java.util.function.Consumer;
 
 /// Checks the leader's state until a follower has caught up, or no longer can.
 public final class CatchUpWait {
     private final MemberId member;
     private final long lagEntriesMax;
-    private final Consumer<CatchUpProgress> onProgress;
-    private @Nullable CatchUpProgress reported;
+
     private boolean hasLed;
 
-    public CatchUpWait(MemberId member, long lagEntriesMax, Consumer<CatchUpProgress> onProgress) {
+    public CatchUpWait(MemberId member, long lagEntriesMax) {
         this.member = member;
         this.lagEntriesMax = lagEntriesMax;
-        this.onProgress = onProgress;
     }
 
     /// Whether the follower has caught up.
@@ -63,22 +58,7 @@ public final class CatchUpWait {
         if (follower == null) {
             return member.equals(state.member());
         }
-        var progress =
-                new CatchUpProgress(
-                        member,
-                        follower.matchedIndex(),
-                        state.lastEntry().index(),
-                        follower.snapshot());
-        if (reported == null || hasAdvanced(reported, progress)) {
-            reported = progress;
-            onProgress.accept(progress);
-        }
-        return progress.lagEntries() <= lagEntriesMax;
-    }
-
-    private static boolean hasAdvanced(CatchUpProgress reported, CatchUpProgress now) {
-        return reported.matchedIndex() != now.matchedIndex()
-                || !Objects.equals(reported.snapshot(), now.snapshot());
+        return state.lastEntry().index() - follower.matchedIndex() <= lagEntriesMax;
     }
 
     @Override

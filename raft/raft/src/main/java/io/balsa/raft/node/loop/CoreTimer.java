@@ -3,7 +3,8 @@ package io.balsa.raft.node.loop;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.Timing;
 
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /// Notifies the core when its deadline has passed. The core may then conclude that its followers or
 /// its leader are unresponsive.
@@ -11,34 +12,33 @@ import org.jspecify.annotations.Nullable;
 /// A member that was paused, for example on an overloaded machine, first gets a grace period:
 /// messages may be waiting to be read, and peers cannot have responded to heartbeats that were
 /// never sent. Runs on the event loop only.
-final class CoreTimer {
+final class CoreTimer implements Timers {
+    private final LongSupplier coreDeadline;
     private final long toleranceNanos;
     private final long listeningNanos;
     private boolean isListening;
     private long listensUntil;
 
-    CoreTimer(Timing timing) {
+    CoreTimer(Timing timing, LongSupplier coreDeadline) {
+        this.coreDeadline = coreDeadline;
         toleranceNanos = timing.heartbeatNanos();
         listeningNanos = timing.electionMinNanos() / 2;
     }
 
-    /// The event for the core at time `now`, after all messages were processed; null for none.
-    @Nullable Event poll(long deadline, long now) {
+    @Override
+    public void pollTimers(long now, Consumer<Event> core) {
+        var deadline = coreDeadline.getAsLong();
         if (now < deadline || (isListening && now < listensUntil)) {
-            return null;
+            return;
         }
-        if (!isListening && now - deadline > toleranceNanos) {
-            isListening = true;
-            listensUntil = now + listeningNanos;
-            return new Event.HeartbeatRequested();
-        }
-        isListening = false;
-        return new Event.TimePassed();
+        isListening = !isListening && now - deadline > toleranceNanos;
+        listensUntil = now + listeningNanos;
+        core.accept(isListening ? new Event.HeartbeatRequested() : new Event.TimePassed());
     }
 
-    /// The time of the next check, given the core's deadline. Call this at the end of each
-    /// iteration.
-    long deadline(long deadline, long now) {
+    @Override
+    public long deadline(long now) {
+        var deadline = coreDeadline.getAsLong();
         isListening &= deadline <= now;
         return isListening ? listensUntil : deadline;
     }

@@ -12,7 +12,8 @@ import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.apply.Applier;
-import io.balsa.raft.node.hosting.MemoryBudget;
+import io.balsa.raft.node.hosting.Budget;
+import io.balsa.raft.node.hosting.Hosting;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.EntrySizeTable;
 import io.balsa.raft.spi.LogWrite;
@@ -201,9 +202,11 @@ final class EntryPayloads {
         cache.shrink(dispatchedIndex);
     }
 
-    /// Charges the cache and `otherBytes` to a host's budget, and shrinks the cache if that is
-    /// exhausted.
-    void charge(MemoryBudget.Account memory, long otherBytes) {
+    /// Charges the log, the cache and `otherBytes` to the host, and shrinks the cache if its memory
+    /// is exhausted.
+    void charge(Hosting host, long otherBytes) {
+        host.chargeLog(sizes.entries(), sizes.bytes());
+        var memory = host.memory();
         setCharge(memory, cache.bytes() + otherBytes);
         if (memory.isExhausted()) {
             shrinkCache();
@@ -211,7 +214,7 @@ final class EntryPayloads {
         }
     }
 
-    private void setCharge(MemoryBudget.Account memory, long bytes) {
+    private void setCharge(Budget.Account memory, long bytes) {
         memory.add(bytes - chargedBytes);
         chargedBytes = bytes;
     }

@@ -1,24 +1,27 @@
 package io.balsa.raft.node.loop;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.balsa.raft.RaftException;
+import io.balsa.raft.RaftState.ApplyState;
 import io.balsa.raft.core.Effect;
 import io.balsa.raft.core.Effect.Send;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.Raft;
 import io.balsa.raft.core.RaftConfig;
-import io.balsa.raft.core.Switches;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.FollowerProgress;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.Hosting;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.ApplyMonitor;
 import io.balsa.raft.node.apply.FutureCompleter;
+import io.balsa.raft.node.hosting.Hosting;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.monitor.OperatorLog;
 import io.balsa.raft.node.monitor.StageTimer;
@@ -27,12 +30,12 @@ import io.balsa.raft.node.read.StatePublisher;
 import io.balsa.raft.node.runtime.FailFastRuntime;
 import io.balsa.raft.spi.Entry;
 
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /// The event loop of one member: the shell around the protocol core. Each iteration drains a
 /// bounded batch from the [Inbox], steps the core with it, and executes the resulting effects, so a
@@ -90,7 +93,7 @@ final class EventLoop<R> {
     private final ForwardedChanges forwardedChanges;
     private final RequestTimeouts timeouts;
     private final StatePublisher statePublisher;
-    private final CoreTimer timer;
+    private final Timers timers;
     private final Linger linger;
     private final DiskMonitor diskMonitor;
     private final ApplyMonitor applyMonitor;
@@ -99,15 +102,21 @@ final class EventLoop<R> {
     private EntryId addressesEntry = EntryId.NONE;
     private boolean hasLeft;
 
-    // Both are null for a member without a host.
-    private final @Nullable Hosting host;
-    private final @Nullable Quiescence quiescence;
+    private final Hosting host;
 
     /// Membership changes that wait until a leader that was quiescent has heard from its followers.
     private final List<Inbox.Item<R>> deferred = new ArrayList<>();
 
-    /// Whether the loop wakes up on its own to check the apply lane.
-    private volatile boolean monitorsApplier = true;
+    /// What the core was last told of the state machine.
+    private volatile ApplyState apply = ApplyState.APPLYING;
+
+    /// The snapshot that was requested to shorten the log.
+    private CompletableFuture<?> compaction = completedFuture(null);
+
+    private long compactAt = Long.MIN_VALUE;
+
+    /// The last index of the latest snapshot that was received.
+    private long receivedIndex;
 
     /// When to update the host's memory budget. Applying frees memory without waking the loop.
     private long chargeAt = Long.MAX_VALUE;
@@ -144,21 +153,21 @@ final class EventLoop<R> {
         leaderWait = new LeaderWait<>(setup, raft, replies);
         proposals = new PendingProposals<>(setup, raft, lanes, link, replies, leaderWait);
         reads = new PendingReads(lanes.applier(), replies);
-        changes = new PendingChanges(raft, replies);
+        changes = new PendingChanges(setup.member(), raft, replies);
         forwardedChanges =
                 new ForwardedChanges(setup.timing(), raft, link, changes, proposals.lastNumber());
         timeouts = new RequestTimeouts(replies);
         statePublisher = new StatePublisher(setup, raft, lanes.applier(), lanes::transfer, replies);
         var logger = setup.environment().logger(OPERATOR_LOG);
         operatorLog = new OperatorLog(setup.member(), setup.timing(), logger);
-        timer = new CoreTimer(setup.timing());
+
         applyMonitor = new ApplyMonitor(setup.member(), lanes.applier(), logger);
         diskMonitor =
                 new DiskMonitor(
                         setup.member(), lanes.writer(), setup.timing().electionMinNanos(), logger);
         host = setup.environment().hosting();
         linger = new Linger(host, setup.timing());
-        quiescence = host == null ? null : new Quiescence(setup, linger, raft, link, this::isIdle);
+        timers = Timers.of(setup, linger, raft, link, this::isIdle);
     }
 
     /// Whether a small batch of proposals is waiting for more; the loop then wakes up shortly on
@@ -180,13 +189,15 @@ final class EventLoop<R> {
                 setup.environment()
                         .runtime()
                         .now(); // Must follow the drain: docs/internals/lease-reads.md.
-        if (quiescence != null) {
-            beginHostedIteration(quiescence);
-        }
+        pollApplier();
+        timers.pollLiveness(now, this::step);
+        taken.addAll(deferred);
+        deferred.clear();
         taken.forEach(this::take);
         taken.clear();
         pollDisk();
-        pollTimer();
+        compactIfLong();
+        timers.pollTimers(now, this::step);
         if (leaderWait.deadline(now) == now) {
             retryRequests();
         }
@@ -209,7 +220,7 @@ final class EventLoop<R> {
         link.poll(now, proposals.isGathering(), linger.commitNanos());
         wakeApplier();
         applyMonitor.poll(now);
-        return deadline();
+        return applyMonitor.isStalled() == (apply == ApplyState.STALLED) ? deadline() : now;
     }
 
     private void retryRequests() {
@@ -227,34 +238,83 @@ final class EventLoop<R> {
         }
     }
 
-    private void beginHostedIteration(Quiescence quiescence) {
-        quiescence.pollLiveness(now, this::step);
-        taken.addAll(deferred);
-        deferred.clear();
+    /// Tells the core whether the state machine keeps up, before it responds to any message.
+    private void pollApplier() {
+        setApply(
+                applyMonitor.isStalled()
+                        ? ApplyState.STALLED
+                        : hasRecovered() ? ApplyState.APPLYING : ApplyState.RECOVERING);
+    }
+
+    /// A learner must have applied the entry that added it, so that it is known to work. A voter
+    /// that restores its own snapshot at a start counts as it did before.
+    private boolean hasRecovered() {
+        var applied = lanes.applier().appliedIndex();
+        var status = raft.membershipStatus();
+        var isNew = status == MembershipStatus.LEARNER || status == MembershipStatus.NOT_A_MEMBER;
+        var needed =
+                Math.max(receivedIndex, isNew ? Math.max(1, raft.membershipEntry().index()) : 0);
+        return applied >= needed && lanes.applier().isIntact();
+    }
+
+    private void setApply(ApplyState next) {
+        if (next != apply) {
+            apply = next;
+        }
+        if (raft.applies() != (next == ApplyState.APPLYING)) {
+            step(new Event.ApplyChanged(next == ApplyState.APPLYING));
+        }
+    }
+
+    /// Whether the next iteration may find the state machine in another state. Can be called on any
+    /// thread.
+    boolean hasStaleApplyState() {
+        return apply != ApplyState.APPLYING || !lanes.applier().isIntact();
+    }
+
+    /// When the logs of a host grow too long, those above their share are compacted at once,
+    /// without the usual retention. Entries that a follower is going to need stay until the log is
+    /// full.
+    private void compactIfLong() {
+        if (!host.isLogLong()) {
+            return;
+        }
+        var snapshotIndex = raft.snapshot().index();
+        if (raft.purged().index() < snapshotIndex && (host.isLogFull() || !isSendingSnapshot())) {
+            step(new Event.PurgeRequested(snapshotIndex));
+        } else if (compaction.isDone()
+                && now >= compactAt
+                && lanes.applier().appliedIndex() > snapshotIndex) {
+            compactAt =
+                    compaction.isCompletedExceptionally()
+                            ? now + setup.timing().electionMaxNanos()
+                            : now;
+            compaction = lanes.takeSnapshot();
+        }
+    }
+
+    private boolean isSendingSnapshot() {
+        return raft.followers().values().stream()
+                .anyMatch(follower -> follower.phase() == FollowerProgress.Phase.SNAPSHOT);
     }
 
     private void publish() {
-        if (host == null || quiescence == null) {
-            statePublisher.publish(now, linger.quietNanos(), operatorLog);
-            return;
-        }
-        if (quiescence.endIteration(now)) {
+        if (timers.endIteration(now)) {
             statePublisher.refreshFollowers();
             log.shrinkCache();
+            timeouts.dropCompleted();
         }
         var waitingBytes = proposals.waitingBytes();
-        log.charge(host.memory(), waitingBytes);
-        chargeAt = waitingBytes == 0 ? Long.MAX_VALUE : now + chargeIntervalNanos(host);
-        timeouts.dropCompleted();
-        statePublisher.publish(now, linger.quietNanos(), operatorLog);
-        host.onIteration(statePublisher.published(), quiescence.isQuiescent());
-        monitorsApplier = false; // Before the monitor polls, so that it misses no local read.
-        if (linger.isSaturated() && !quiescence.isQuiescent() && needsNoAcknowledgement()) {
+        log.charge(host, waitingBytes);
+        chargeAt = waitingBytes == 0 ? Long.MAX_VALUE : now + chargeIntervalNanos();
+        statePublisher.publish(now, linger.quietNanos(), apply, operatorLog);
+        host.owner().onIteration(statePublisher.published(), timers.isQuiescent());
+        if (linger.isSaturated() && !timers.isQuiescent() && needsNoAcknowledgement()) {
             inbox.deferAcknowledgementsOf(raft.commitIndex());
         }
     }
 
-    private long chargeIntervalNanos(Hosting host) {
+    private long chargeIntervalNanos() {
         return host.memory().isExhausted() ? setup.timing().heartbeatNanos() : linger.quietNanos();
     }
 
@@ -280,7 +340,7 @@ final class EventLoop<R> {
     /// A read has bypassed the loop, which must still enforce its timeout. Can be called on any
     /// thread.
     void onLocalRead() {
-        if (!monitorsApplier) {
+        if (applyMonitor.arm()) {
             inbox.wake();
         }
     }
@@ -292,37 +352,14 @@ final class EventLoop<R> {
         }
     }
 
-    /// Runs after the messages, which may show that peers are alive, and before the requests, which
-    /// a leader that steps down must not accept.
-    private void pollTimer() {
-        if (quiescence != null) {
-            quiescence.pollTimers(now, this::step);
-            return;
-        }
-        var due = timer.poll(raft.deadline(), now);
-        if (due != null) {
-            step(due);
-        }
-    }
-
     private long deadline() {
         var own = Math.min(statePublisher.deadline(), link.deadline());
-        var watched = Math.min(applyMonitorDeadline(), diskMonitor.deadline());
+        var watched = Math.min(Math.min(applyMonitor.deadline(), chargeAt), diskMonitor.deadline());
         var others = Math.min(own, watched);
         var responses = Math.min(timeouts.deadline(), forwardedChanges.deadline());
         var retries = Math.min(proposals.deadline(), leaderWait.deadline(now));
         var requests = Math.min(retries, responses);
-        var core =
-                quiescence == null ? timer.deadline(raft.deadline(), now) : quiescence.deadline();
-        return Math.min(core, Math.min(others, requests));
-    }
-
-    private long applyMonitorDeadline() {
-        if (host == null) {
-            return applyMonitor.deadline();
-        }
-        monitorsApplier = !applyMonitor.isIdle();
-        return monitorsApplier ? Math.min(chargeAt, applyMonitor.deadline()) : chargeAt;
+        return Math.min(timers.deadline(now), Math.min(others, requests));
     }
 
     /// Fails requests that have timed out or can no longer complete.
@@ -365,7 +402,7 @@ final class EventLoop<R> {
     // ---- Events for the core ----
 
     private void step(Event offered) {
-        var event = quiescence == null ? offered : quiescence.filter(offered, now);
+        var event = timers.filter(offered, now);
         if (event == null) {
             return;
         }
@@ -375,23 +412,23 @@ final class EventLoop<R> {
     }
 
     private void take(Inbox.Item<R> item) {
-        if (quiescence == null || !isHeldBack(item, quiescence)) {
+        if (!isHeldBack(item)) {
             dispatch(item);
         }
     }
 
-    /// Whether a member with a host has deferred or dropped `item`.
-    private boolean isHeldBack(Inbox.Item<R> item, Quiescence quiescence) {
+    /// Whether the member has deferred or dropped `item`.
+    private boolean isHeldBack(Inbox.Item<R> item) {
         if (item instanceof Inbox.Item.ChangeGroup
                 || item instanceof Inbox.Item.Receive<R>(_, PeerMessage.ChangeRequest _, _, _)) {
-            return quiescence.defersChange(now) && deferred.add(item);
+            return timers.defersChange(now) && deferred.add(item);
         }
-        // More entries would only queue for the disk. The leader resends them.
-        return item instanceof Inbox.Item.Receive<R>(_, PeerMessage.Protocol _, var bytes, _)
-                && bytes > 0
-                && host != null
-                && host.memory().isExhausted()
-                && !lanes.writer().isIdle();
+        // More entries would only queue for the disk, or stay in the log. The leader resends them.
+        return item instanceof Inbox.Item.Receive<R> receive
+                && receive.bytes() > 0
+                && receive.message() instanceof PeerMessage.Protocol
+                && ((host.memory().isExhausted() && !lanes.writer().isIdle())
+                        || (apply == ApplyState.STALLED && host.isLogFull()));
     }
 
     private void dispatch(Inbox.Item<R> item) {
@@ -423,11 +460,20 @@ final class EventLoop<R> {
             case Inbox.Item.AwaitState<R>(var wait) -> statePublisher.add(wait);
             case Inbox.Item.CreateGroup<R> creation -> changes.createGroup(creation, this::step);
             case Inbox.Item.ChangeGroup<R> change -> change(change);
-            case Inbox.Item.TrustDecision<R> decision -> step(changes.decideTrust(decision));
+            case Inbox.Item.TrustDecision<R> decision -> changes.decideTrust(decision, this::step);
             case Inbox.Item.OperatorEvent<R>(var request) -> step(request.take());
-            case Inbox.Item.LaneEvent<R>(var event) -> step(event);
+            case Inbox.Item.LaneEvent<R>(var event) -> onLaneEvent(event);
             case Inbox.Item.Start<R> _ -> start();
         }
+    }
+
+    /// The acknowledgement of a snapshot must say that it has yet to be restored.
+    private void onLaneEvent(Event event) {
+        if (event instanceof Event.SnapshotReceived received) {
+            receivedIndex = Math.max(receivedIndex, received.snapshot().last().index());
+            pollApplier();
+        }
+        step(event);
     }
 
     /// The leader executes the change; other members forward it to the leader.
@@ -446,11 +492,7 @@ final class EventLoop<R> {
 
     private void start() {
         raft.start(now);
-        if (quiescence != null) {
-            step(new Event.SwitchesSet(Switches.ON)); // Hands the heartbeats over to it.
-            metrics.ignoreLateHeartbeats();
-            operatorLog.ignoreRemoval();
-        }
+        timers.start(this::step, metrics);
         if (setup.bootstrap() != null) {
             step(new Event.Bootstrapped(setup.bootstrap()));
         }
@@ -484,9 +526,8 @@ final class EventLoop<R> {
             case PeerMessage.ChangeResponse response ->
                     forwardedChanges.onResponse(from, response, now);
             case PeerMessage.Transfer _, PeerMessage.AppliedDigest _ -> {} // Routed to other lanes.
-            case PeerMessage.Activity activity when quiescence != null ->
-                    quiescence.receive(from, activity, now, this::step);
-            case PeerMessage.Activity _, PeerMessage.Application _, PeerMessage.Routed _ -> {}
+            case PeerMessage.Activity activity -> timers.receive(from, activity, now, this::step);
+            case PeerMessage.Application _, PeerMessage.Routed _ -> {}
         }
     }
 
@@ -575,8 +616,11 @@ final class EventLoop<R> {
         forwardedChanges.failAll(maybeApplied);
         statePublisher.failAll(notApplied);
         deferred.forEach(inbox::put); // The inbox is closed, and fails them.
-        if (quiescence != null) {
-            quiescence.close();
-        }
+    }
+
+    /// Tells the other members and the listeners. Only call this after the lane has stopped.
+    void onStopped() {
+        timers.close();
+        statePublisher.publishStop();
     }
 }

@@ -9,7 +9,7 @@ import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.apply.PendingRequest;
-import io.balsa.raft.node.hosting.MemoryBudget;
+import io.balsa.raft.node.hosting.Budget;
 import io.balsa.raft.node.metrics.EntryStage;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.read.StateWaits;
@@ -101,7 +101,7 @@ public final class Inbox<R> {
     private final NodeMetrics metrics;
     private final BooleanSupplier suppressesWakeUps;
     private final Runnable wake;
-    private final MemoryBudget.@Nullable Account memory;
+    private final Budget.Account memory;
     private boolean isCutShort;
     private volatile boolean defersPersisted;
 
@@ -114,13 +114,13 @@ public final class Inbox<R> {
     /// @param suppressesWakeUps whether a batch is being collected, so that a single proposal need
     ///   not wake the loop
     /// @param wake wakes the event loop
-    /// @param memory the member's account with its host; null if it has none
+    /// @param memory the member's account with its host
     Inbox(
             NodeLimits limits,
             NodeMetrics metrics,
             BooleanSupplier suppressesWakeUps,
             Runnable wake,
-            MemoryBudget.@Nullable Account memory) {
+            Budget.Account memory) {
         this.memory = memory;
         this.metrics = metrics;
         this.suppressesWakeUps = suppressesWakeUps;
@@ -142,13 +142,13 @@ public final class Inbox<R> {
     /// Adds a proposal, a read or another request, or returns the limit that it exceeds.
     public QueueBudget.@Nullable Limit offer(Item<R> request) {
         var bytes = bytes(request);
-        if (memory != null && bytes > 0 && memory.isExhausted()) {
+        if (bytes > 0 && memory.isExhausted()) {
             return new QueueBudget.Limit(
                     "bytes of commands on this host", "memoryBytesMax", memory.bytesMax());
         }
         var limit = requests.add(itemCount(request), bytes);
         if (limit == null) {
-            charge(bytes);
+            memory.add(bytes);
             requestItems.add(timed(request));
             if (!(request instanceof Item.Propose<R>) || !suppressesWakeUps.getAsBoolean()) {
                 wake.run();
@@ -156,12 +156,6 @@ public final class Inbox<R> {
             failIfClosed();
         }
         return limit;
-    }
-
-    private void charge(long bytes) {
-        if (memory != null) {
-            memory.add(bytes);
-        }
     }
 
     private Item<R> timed(Item<R> request) {
@@ -177,7 +171,7 @@ public final class Inbox<R> {
     /// because the group may need it to complete the commands that hold its memory.
     boolean offerMessage(MemberId from, PeerMessage message) {
         var bytes = message.bytes();
-        var account = memory != null && bytes > 0 && messages.bytes() > 0 ? memory : null;
+        var account = bytes > 0 && messages.bytes() > 0 ? memory : null;
         if ((account != null && account.isExhausted()) || messages.add(1, bytes) != null) {
             return false;
         }
@@ -279,11 +273,11 @@ public final class Inbox<R> {
             if (item instanceof Item.Receive<R>(_, _, var bytes, var isCharged)) {
                 messages.remove(1, bytes);
                 if (isCharged) {
-                    charge(-bytes);
+                    memory.add(-bytes);
                 }
             } else if (itemCount(item) > 0) {
                 requests.remove(itemCount(item), bytes(item));
-                charge(-bytes(item));
+                memory.add(-bytes(item));
             }
             consumer.accept(item);
         }

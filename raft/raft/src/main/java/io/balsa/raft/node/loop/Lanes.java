@@ -8,6 +8,7 @@ import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.DivergenceCheck;
+import io.balsa.raft.node.runtime.Callbacks;
 import io.balsa.raft.node.runtime.NodeRuntime;
 import io.balsa.raft.node.snapshot.SnapshotLanes;
 
@@ -16,6 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
 /// The lanes that work for the event loop, and their shutdown.
@@ -29,8 +31,8 @@ record Lanes<R>(
         DiskWriter writer,
         LogReader reader,
         @Nullable SnapshotLanes snapshots) {
-    /// How long a stopping member waits for its last write.
-    private static final long LAST_WRITE_NANOS_MAX = 5_000_000_000L;
+    /// How long a stopping member waits for its last write, and for the application's code.
+    static final long CLOSE_NANOS_MAX = 5_000_000_000L;
 
     /// How long a stopping member keeps applying committed entries and completing futures.
     static final long APPLY_GRACE_NANOS = 500_000_000;
@@ -45,6 +47,10 @@ record Lanes<R>(
                 : snapshots.take();
     }
 
+    CompletableFuture<EntryId> exportSnapshot(Path archive) {
+        return snapshots == null ? takeSnapshot() : snapshots.export(archive);
+    }
+
     CompletableFuture<ByteBuffer> readFile(MemberId from, PeerMessage.BlockRequest request) {
         return snapshots == null
                 ? CompletableFuture.failedFuture(
@@ -52,9 +58,9 @@ record Lanes<R>(
                 : snapshots.traffic().read(from, request);
     }
 
-    void fetchSnapshot(MemberId leader, long term) {
+    void fetchSnapshot(MemberId leader, long term, boolean isDamaged) {
         if (snapshots != null) {
-            snapshots.traffic().fetch(leader, term);
+            snapshots.traffic().fetch(leader, term, isDamaged);
         }
     }
 
@@ -97,27 +103,35 @@ record Lanes<R>(
         }
     }
 
-    /// Stops all lanes. Returns false if the disk is hung: its lanes then cannot stop, and the log
-    /// stays open.
-    boolean close(NodeRuntime runtime) {
+    /// Stops the lanes that run the application's code. Completes when that has returned, maybe
+    /// never.
+    CompletableFuture<?> closeApplication(NodeRuntime runtime) {
         divergence.close();
         var end = runtime.now() + APPLY_GRACE_NANOS;
         applier.stop(() -> runtime.now() >= end);
         if (snapshots != null) {
             snapshots.stop();
         }
-        if (!writer.closeWithin(LAST_WRITE_NANOS_MAX)) {
+        return Callbacks.runAside(
+                runtime::callBack,
+                () -> {
+                    applier.close();
+                    if (snapshots != null) {
+                        snapshots.close();
+                    }
+                });
+    }
+
+    /// Stops the lanes that use the log. Returns false if the disk is hung: they then cannot stop,
+    /// and the log stays open.
+    boolean closeLog() {
+        if (!writer.closeWithin(CLOSE_NANOS_MAX)) {
             LOG.error(
                     "the disk is not responding: abandoned {}, which was never acknowledged",
                     writer.current());
-            applier.closeWithin(LAST_WRITE_NANOS_MAX);
             return false;
         }
         reader.close();
-        applier.close();
-        if (snapshots != null) {
-            snapshots.close();
-        }
         return true;
     }
 }

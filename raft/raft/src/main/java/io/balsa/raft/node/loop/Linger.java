@@ -1,9 +1,7 @@
 package io.balsa.raft.node.loop;
 
 import io.balsa.raft.core.Timing;
-import io.balsa.raft.node.Hosting;
-
-import org.jspecify.annotations.Nullable;
+import io.balsa.raft.node.hosting.Hosting;
 
 /// How long a member's work may wait in this iteration because its host is busy: see
 /// docs/internals/quiescence.md. Runs on the event loop only.
@@ -11,19 +9,18 @@ import org.jspecify.annotations.Nullable;
 /// A host whose linger has reached its limit is *saturated*. Its groups get their turns so rarely
 /// that they would look idle between any two writes.
 final class Linger {
-    private final @Nullable Hosting host;
+    private final Hosting host;
     private final Timing timing;
     private long nanos;
 
-    /// @param host null for a member without one, which never lingers
-    Linger(@Nullable Hosting host, Timing timing) {
+    Linger(Hosting host, Timing timing) {
         this.host = host;
         this.timing = timing;
     }
 
     /// Call this at the beginning of each iteration.
     void poll() {
-        nanos = host == null ? 0 : Math.min(host.lingerNanos(), nanosMax());
+        nanos = Math.min(host.lingerNanos(), nanosMax());
     }
 
     private long nanosMax() {

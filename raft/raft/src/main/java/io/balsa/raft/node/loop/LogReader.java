@@ -15,12 +15,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/// The read lane. It reads uncached entries from disk for followers that are behind, so that the
-/// event loop never blocks on the disk.
-final class LogReader {
-    private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
+/// The read lane. It reads uncached entries from disk for followers that are behind and for the
+/// apply lane, so that the event loop never blocks on the disk, and no application code runs where
+/// the log is read.
+final class LogReader implements Executor {
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Lane lane;
     private final LogStore store;
     private final PeerTransport.Link link;
@@ -43,21 +45,26 @@ final class LogReader {
     }
 
     void add(Request request) {
-        requests.add(request);
+        execute(() -> {
+            try {
+                fetchAndSend(request);
+            } catch (IOException e) {
+                hasFailed = true;
+                onFailure.accept(e);
+            }
+        });
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        tasks.add(task);
         lane.wake();
     }
 
     /// One run of the lane.
     void run() {
-        var request = requests.poll();
-        while (request != null && !hasFailed) {
-            try {
-                fetchAndSend(request);
-            } catch (IOException | RuntimeException | Error e) {
-                hasFailed = true;
-                onFailure.accept(e);
-            }
-            request = requests.poll();
+        for (var task = tasks.poll(); task != null && !hasFailed; task = tasks.poll()) {
+            task.run();
         }
     }
 

@@ -5,11 +5,15 @@ import io.balsa.raft.core.Effect;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.Raft;
 import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.DiskState;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.node.PeerMessage.ChangeOutcome;
 import io.balsa.raft.node.PeerMessage.GroupChange;
 import io.balsa.raft.node.apply.FutureCompleter;
 import io.balsa.raft.node.apply.RejectionExceptions;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -21,6 +25,7 @@ import java.util.function.Consumer;
 /// Membership changes and leadership transfers that this member's core has not completed yet. Runs
 /// on the event loop only.
 final class PendingChanges {
+    private final MemberId self;
     private final Raft raft;
     private final FutureCompleter replies;
     private final Map<Long, Consumer<ChangeOutcome>> changes = new HashMap<>();
@@ -29,7 +34,8 @@ final class PendingChanges {
     private final Queue<Runnable> completions = new ArrayDeque<>();
     private long last;
 
-    PendingChanges(Raft raft, FutureCompleter replies) {
+    PendingChanges(MemberId self, Raft raft, FutureCompleter replies) {
+        this.self = self;
         this.replies = replies;
         this.raft = raft;
     }
@@ -88,9 +94,32 @@ final class PendingChanges {
         return () -> future.completeExceptionally(rejection);
     }
 
-    Event decideTrust(Inbox.Item.TrustDecision<?> item) {
-        permissions.put(++last, item.future());
-        return item.event().apply(last);
+    void decideTrust(Inbox.Item.TrustDecision<?> item, Consumer<Event> step) {
+        var event = item.event().apply(++last);
+        var obstacle = event instanceof Event.RecoveryForced ? recoveryObstacle() : null;
+        if (obstacle == null) {
+            permissions.put(last, item.future());
+            step.accept(event);
+        } else {
+            completions.add(() ->
+                    item.future()
+                            .completeExceptionally(
+                                    new IllegalStateException(
+                                            "cannot force a recovery: " + obstacle)));
+        }
+    }
+
+    private @Nullable String recoveryObstacle() {
+        if (raft.leader() != null) {
+            return "member %s leads the group; change the membership instead"
+                    .formatted(raft.leader());
+        }
+        if (!raft.membership().isMember(self)) {
+            return "this member is not in the membership of its log; use another";
+        }
+        return raft.disk() == DiskState.WRITABLE
+                ? null
+                : "this member's disk does not accept writes";
     }
 
     void onDone(Effect.RevertNoted done) {

@@ -42,11 +42,11 @@ import java.util.function.Function;
 final class PendingProposals<R> {
     private static final long NEVER = Long.MAX_VALUE;
 
-    /// The size of the deduplication window for each member's proposals.
+    /// The size of the deduplication window for each member's proposals, divided among a host's
+    /// groups.
     private static final int REMEMBERED_MAX = 16_384;
 
-    /// The same on a host, where thousands of groups have such windows.
-    private static final int REMEMBERED_ON_HOST_MAX = 256;
+    private static final int REMEMBERED_PER_GROUP_MIN = 64;
 
     /// A member's ids begin at random with each start, so ids this close are of the same process.
     private static final long SAME_PROCESS_DISTANCE = 1L << 32;
@@ -263,8 +263,11 @@ final class PendingProposals<R> {
         if (isForgotten(sender, proposal) || !known.add(proposal)) {
             return false;
         }
-        var isHosted = setup.environment().hosting() != null;
-        if (known.size() > (isHosted ? REMEMBERED_ON_HOST_MAX : REMEMBERED_MAX)) {
+        var windowSize =
+                Math.max(
+                        REMEMBERED_PER_GROUP_MIN,
+                        REMEMBERED_MAX / setup.environment().hosting().members());
+        while (known.size() > windowSize) {
             var oldest = known.iterator().next();
             known.remove(oldest);
             forgotten.put(sender, oldest);
@@ -332,8 +335,8 @@ final class PendingProposals<R> {
                 core);
     }
 
-    /// Rejects new commands if the state machine is far behind, the host is short of memory, or
-    /// this member was removed.
+    /// Rejects new commands if the state machine is far behind, the host is short of memory or log
+    /// space, or this member was removed.
     private void submit(Event.Proposed proposed, Consumer<Event> core) {
         var limit = setup.nodeLimits().unappliedBytesMax();
         var host = setup.environment().hosting();
@@ -341,9 +344,11 @@ final class PendingProposals<R> {
             onRemoved(proposed.proposal());
         } else if (unapplied.bytes(applier.appliedIndex()) > limit) {
             onReject(proposed.proposal(), new Rejection.TooManyUnapplied(limit));
-        } else if (host != null && host.memory().isExhausted()) {
+        } else if (host.memory().isExhausted()) {
             var budget = host.memory().bytesMax();
             onReject(proposed.proposal(), new Rejection.TooManyUncommittedBytes(budget));
+        } else if (host.isLogFull()) {
+            onReject(proposed.proposal(), new Rejection.LogFull());
         } else {
             core.accept(proposed);
         }

@@ -1,7 +1,5 @@
 package io.balsa.raft.node.loop;
 
-import static java.util.Objects.requireNonNull;
-
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.core.Raft;
@@ -11,18 +9,20 @@ import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.FollowerProgress;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.Hosting;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.hosting.Hosting;
+import io.balsa.raft.node.hosting.Liveness;
 import io.balsa.raft.node.hosting.Permits;
+import io.balsa.raft.node.monitor.NodeMetrics;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// The timers of a member that has a host ([Hosting]). The liveness of hosts takes the place of
+/// The timers of a member whose host pings the others. The liveness of hosts takes the place of
 /// most heartbeats, and of all of them while the group is idle. Runs on the event loop only.
 ///
 /// **Protocol.** A leader that has been idle for [Linger#quietNanos], and whose followers on live
@@ -46,7 +46,7 @@ import java.util.function.Consumer;
 /// once, their messages would queue for longer than the election timeout, and none would finish. So
 /// a member without a leader campaigns only with a permit, and only if a quorum of hosts is live.
 /// One whose campaigns keep failing waits in a separate, slower queue, where it delays no failover.
-final class Quiescence {
+final class Quiescence implements Timers {
     private static final long NEVER = Long.MAX_VALUE;
     private static final long LONG_AGO = Long.MIN_VALUE;
 
@@ -64,7 +64,7 @@ final class Quiescence {
     private final PeerTransport.Link link;
     private final BooleanSupplier isIdle;
 
-    private Hosting.Liveness liveness;
+    private Liveness liveness;
     private boolean isQuiescent;
     private boolean wasQuiescent;
     private boolean sendsHeartbeats = true;
@@ -111,7 +111,7 @@ final class Quiescence {
             BooleanSupplier isIdle) {
         self = setup.member();
         timing = setup.timing();
-        host = requireNonNull(setup.environment().hosting());
+        host = setup.environment().hosting();
         this.linger = linger;
         this.raft = raft;
         this.link = link;
@@ -121,15 +121,24 @@ final class Quiescence {
         confirmAfter = activeAt;
     }
 
-    boolean isQuiescent() {
+    @Override
+    public boolean isQuiescent() {
         return isQuiescent;
+    }
+
+    /// Takes the heartbeats over from the core.
+    @Override
+    public void start(Consumer<Event> core, NodeMetrics metrics) {
+        core.accept(new Event.SwitchesSet(Switches.ON));
+        metrics.ignoreLateHeartbeats();
     }
 
     // ---- Waking ----
 
     /// Reacts to hosts that have failed or returned. Call it before the messages of an iteration.
     @SuppressWarnings("ReferenceEquality") // Each change has a new instance.
-    void pollLiveness(long now, Consumer<Event> core) {
+    @Override
+    public void pollLiveness(long now, Consumer<Event> core) {
         var before = liveness;
         liveness = host.liveness();
         if (liveness != before) {
@@ -141,7 +150,7 @@ final class Quiescence {
         }
     }
 
-    private void onLivenessChanged(Hosting.Liveness before, long now, Consumer<Event> core) {
+    private void onLivenessChanged(Liveness before, long now, Consumer<Event> core) {
         var leader = raft.leader();
         confirmAfter = now;
         if (!isLeader()) {
@@ -162,7 +171,9 @@ final class Quiescence {
     }
 
     /// Handles a message of this protocol.
-    void receive(MemberId from, PeerMessage.Activity message, long now, Consumer<Event> core) {
+    @Override
+    public void receive(
+            MemberId from, PeerMessage.Activity message, long now, Consumer<Event> core) {
         var isFromLeader = from.equals(raft.leader());
         switch (message) {
             case PeerMessage.Quiesce request when isFromLeader && request.term() == raft.term() -> {
@@ -183,7 +194,8 @@ final class Quiescence {
     }
 
     /// What the core must process for `event`; null for nothing. Wakes the member if necessary.
-    @Nullable Event filter(Event event, long now) {
+    @Override
+    public @Nullable Event filter(Event event, long now) {
         if (isQuiescent && !isNews(event)) {
             return null;
         }
@@ -251,7 +263,8 @@ final class Quiescence {
 
     /// Wakes the member for a membership change. Returns whether that has to wait, because it
     /// depends on which followers are responsive, and this leader does not know that yet.
-    boolean defersChange(long now) {
+    @Override
+    public boolean defersChange(long now) {
         if (isQuiescent) {
             wake(now);
             heartbeatAt = LONG_AGO;
@@ -267,7 +280,8 @@ final class Quiescence {
     // ---- Timers ----
 
     /// Passes what is due at time `now` to the core, after all messages were processed.
-    void pollTimers(long now, Consumer<Event> core) {
+    @Override
+    public void pollTimers(long now, Consumer<Event> core) {
         noteLeadership(now);
         isElectionDelayed = false;
         if (isLeader() && !isQuiescent && now - activeAt >= linger.quietNanos()) {
@@ -350,7 +364,8 @@ final class Quiescence {
     }
 
     /// The time of the next check.
-    long deadline() {
+    @Override
+    public long deadline(long now) {
         var next =
                 isQuiescent || isElectionDelayed
                         ? NEVER
@@ -366,7 +381,8 @@ final class Quiescence {
     // ---- Becoming quiescent ----
 
     /// Ends an iteration. Returns whether the member has become quiescent in it.
-    boolean endIteration(long now) {
+    @Override
+    public boolean endIteration(long now) {
         noteLeadership(now);
         releasePermitIfDone(now);
         var leader = raft.leader();
@@ -414,6 +430,7 @@ final class Quiescence {
     private boolean isSettled() {
         return raft.commitIndex() == raft.lastEntry().index()
                 && raft.disk() == DiskState.WRITABLE
+                && raft.applies()
                 && raft.logTrust() == LogTrust.PROVEN
                 && isIdle.getAsBoolean();
     }
@@ -442,6 +459,7 @@ final class Quiescence {
 
     private boolean isUpToDate(FollowerProgress follower) {
         return follower.counts()
+                && follower.applies()
                 && follower.phase() == FollowerProgress.Phase.REPLICATING
                 && follower.matchedIndex() == raft.lastEntry().index()
                 && follower.heardAt() >= confirmAfter;
@@ -469,7 +487,8 @@ final class Quiescence {
     }
 
     /// Only call this after the event loop has stopped.
-    void close() {
+    @Override
+    public void close() {
         permit().release();
         if (isLeader()) {
             resign();

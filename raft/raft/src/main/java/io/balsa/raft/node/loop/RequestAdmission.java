@@ -3,11 +3,13 @@ package io.balsa.raft.node.loop;
 import io.balsa.raft.Applied;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftException;
+import io.balsa.raft.RaftNode.LocalRead;
+import io.balsa.raft.RequestId;
 import io.balsa.raft.RequestOptions;
-import io.balsa.raft.node.Node.LocalRead;
 import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.apply.PendingRequest;
 import io.balsa.raft.node.apply.PendingRequest.Command;
+import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.monitor.CounterRecorder;
 import io.balsa.raft.node.runtime.Nanos;
@@ -17,20 +19,23 @@ import org.jspecify.annotations.Nullable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.concurrent.Executor;
 
 /// Checks proposals and reads against the limits, then passes them to the lanes.
 public final class RequestAdmission<R> {
     private final RunningMember<R> runningMember;
     private final Inbox<R> inbox;
     private final NodeLimits limits;
+    private final Machine<R> machine;
     private final QueueBudget reads;
     private final CounterRecorder counterRecorder;
 
     public RequestAdmission(RunningMember<R> runningMember) {
         this.runningMember = runningMember;
         inbox = runningMember.inbox();
+        machine = Machine.of(runningMember.setup().machine());
         limits = runningMember.setup().nodeLimits();
         counterRecorder = runningMember.metrics().counterRecorder();
         var limit = new QueueBudget.Limit("pending reads", "readsMax", limits.readsMax());
@@ -44,7 +49,7 @@ public final class RequestAdmission<R> {
         }
         var future = new RequestTimeouts.Future<Applied<R>>();
         var pending =
-                new Command<R>(taken(command, options), future, expiry(options), waits(options));
+                new Command<R>(taken(command, options, 0), future, expiry(options), waits(options));
         var limit = inbox.offer(item(pending, options));
         if (limit != null) {
             pending.fail(rejected(limit.exceeded(), 1));
@@ -53,8 +58,20 @@ public final class RequestAdmission<R> {
     }
 
     /// A copy of the command, so that the caller can reuse the buffer.
-    private static ByteBuffer taken(ByteBuffer command, RequestOptions options) {
-        if (options.isUncopied()) {
+    ///
+    /// @param position its place in a batch
+    private ByteBuffer taken(ByteBuffer given, RequestOptions options, int position) {
+        var first = options.requestId().orElse(null);
+        var command =
+                machine.envelope(
+                        given,
+                        first == null
+                                ? null
+                                : new RequestId(
+                                        first.session(),
+                                        first.serial() + position,
+                                        first.seenIndex()));
+        if (options.isUncopied() || first != null) {
             return command.asReadOnlyBuffer();
         }
         var bytes = command.remaining();
@@ -91,7 +108,7 @@ public final class RequestAdmission<R> {
         var callers = new ArrayList<Command<R>>(commands.size());
         var bytes = 0L;
         for (var future : futures) {
-            var command = taken(commands.get(callers.size()), options);
+            var command = taken(commands.get(callers.size()), options, callers.size());
             callers.add(new Command<>(command, future, expiry, waits(options)));
             bytes += command.remaining();
         }
@@ -101,7 +118,7 @@ public final class RequestAdmission<R> {
     public boolean submit(ByteBuffer command) {
         RaftException rejection = tooLarge(command);
         if (rejection == null) {
-            var taken = taken(command, RequestOptions.DEFAULT);
+            var taken = taken(command, RequestOptions.DEFAULT, 0);
             var pending = new Command<R>(taken, null, Long.MAX_VALUE, false);
             var limit = inbox.offer(new Inbox.Item.Propose<>(pending));
             rejection = limit == null ? null : limit.exceeded();
@@ -146,7 +163,10 @@ public final class RequestAdmission<R> {
     }
 
     public <T> CompletableFuture<T> read(
-            Consistency consistency, Supplier<T> query, RequestOptions options) {
+            Consistency consistency,
+            Callable<T> query,
+            RequestOptions options,
+            @Nullable Executor reader) {
         var limit = reads.add(1, 0);
         if (limit != null) {
             return CompletableFuture.failedFuture(rejected(limit.exceeded(), 1));
@@ -154,12 +174,12 @@ public final class RequestAdmission<R> {
         var future = new BudgetedRead<T>(reads);
         var read =
                 new PendingRequest.Read<>(
-                        query, future, expiry(options), options.reader(), !options.failsFast());
+                        query, future, expiry(options), reader, !options.failsFast());
         switch (consistency) {
             case LOCAL -> {
                 counterRecorder.count(RaftCounter.READS_LOCAL);
                 runningMember.read(read);
-                if (options.timeoutNanos() > 0) { // ApplyMonitor enforces the default timeout.
+                if (options.timeout().isPositive()) { // ApplyMonitor enforces the default timeout.
                     inbox.put(new Inbox.Item.ExpireLater<>(read));
                 }
             }
@@ -182,11 +202,11 @@ public final class RequestAdmission<R> {
         }
     }
 
-    public <T> CompletableFuture<LocalRead<T>> readLocal(Supplier<T> query) {
+    public <T> CompletableFuture<LocalRead<T>> readLocal(Callable<T> query) {
         return read(
                 Consistency.LOCAL,
                 () -> {
-                    var result = query.get();
+                    var result = query.call();
                     var state = runningMember.state();
                     return new LocalRead<>(
                             result,
@@ -194,7 +214,8 @@ public final class RequestAdmission<R> {
                             state.commitIndex(),
                             state.leaderContactAgeNanos());
                 },
-                RequestOptions.DEFAULT);
+                RequestOptions.DEFAULT,
+                null);
     }
 
     private <E extends RaftException> E rejected(E reason, int requests) {
@@ -209,7 +230,9 @@ public final class RequestAdmission<R> {
 
     private long expiry(RequestOptions options) {
         var timeout =
-                options.timeoutNanos() == 0 ? limits.requestTimeoutNanos() : options.timeoutNanos();
+                options.timeout().isZero()
+                        ? limits.requestTimeoutNanos()
+                        : Nanos.of(options.timeout());
         return timeout == Long.MAX_VALUE ? timeout : Nanos.after(runningMember.now(), timeout);
     }
 }

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 /// The request deadlines, earliest first. Those of completed requests are swept periodically, at
 /// amortized constant cost. Runs on the event loop only.
 final class RequestTimeouts {
-    private static final int SWEEP_MIN = 1_024;
+    private static final int SWEEP_MIN = 64;
 
     private final PriorityQueue<Timeout> timeouts =
             new PriorityQueue<>(Comparator.comparingLong(timeout -> timeout.expiry));
@@ -66,7 +66,7 @@ final class RequestTimeouts {
     }
 
     void add(PendingRequest request) {
-        if (request.expiry() == Long.MAX_VALUE) {
+        if (request.future() == null) {
             return;
         }
         if (timeouts.size() >= sweepAt) {

@@ -29,13 +29,13 @@ import java.io.UncheckedIOException;
 ///
 /// @param sizes the payload sizes in the log
 public record RestoredState(PersistedState state, EntrySizeTable sizes) {
-    /// Reads the stores of `setup` and the state machine's last applied entry.
+    /// Reads the stores of `setup`.
     ///
     /// @throws UncheckedIOException if they are inconsistent, or a disk fails
-    public static RestoredState of(RaftSetup<?> setup) {
+    public static RestoredState of(RaftSetup<?> setup, EntryId applied) {
         var environment = setup.environment();
         try {
-            return of(environment.store(), environment.snapshots(), setup.machine().applied());
+            return of(environment.store(), environment.snapshots(), applied);
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }

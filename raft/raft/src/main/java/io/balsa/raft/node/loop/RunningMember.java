@@ -1,15 +1,13 @@
 package io.balsa.raft.node.loop;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.balsa.raft.DivergedException;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftState;
-import io.balsa.raft.Subscription;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.LeadershipListener;
+import io.balsa.raft.node.DivergedException;
 import io.balsa.raft.node.Node;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerTransport;
@@ -17,6 +15,7 @@ import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.DivergenceCheck;
 import io.balsa.raft.node.apply.PendingRequest;
+import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.metrics.EntryStage;
 import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.metrics.RaftCounter;
@@ -24,9 +23,11 @@ import io.balsa.raft.node.metrics.RaftCounters;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.read.StateListeners;
 import io.balsa.raft.node.read.StateWaits;
+import io.balsa.raft.node.runtime.Callbacks;
 import io.balsa.raft.node.runtime.FailFastRuntime;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.Nanos;
+import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
 import io.balsa.raft.node.snapshot.SnapshotLanes;
 
@@ -36,13 +37,13 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// The implementation behind [Node]: wires up a member's lanes, and starts and stops them.
@@ -55,6 +56,13 @@ public final class RunningMember<R> {
     private final Lanes<R> lanes;
     private final EventLoop<R> loop;
     private final Lane loopLane;
+    private final FailFastRuntime runtime;
+    private final Machine<R> machine;
+    private final OpenResources resources = new OpenResources();
+
+    /// Completes when the state machine is no longer used.
+    private final CompletableFuture<Void> released = new CompletableFuture<>();
+
     private final AtomicBoolean isStopping = new AtomicBoolean();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final CompletableFuture<Throwable> reportedFailure = new CompletableFuture<>();
@@ -62,8 +70,10 @@ public final class RunningMember<R> {
 
     private volatile boolean isListening;
 
-    private RunningMember(RaftSetup<R> given) {
-        setup = given.on(new FailFastRuntime(given.environment().runtime(), this::fail));
+    private RunningMember(RaftSetup<R> given, EntryId applied) {
+        runtime = new FailFastRuntime(given.environment().runtime(), this::fail);
+        machine = Machine.of(given.machine());
+        setup = given.on(runtime).withMachine(machine);
         var environment = setup.environment();
         metrics =
                 new NodeMetrics(
@@ -71,18 +81,18 @@ public final class RunningMember<R> {
                         setup.timing(),
                         environment.runtime()::now,
                         environment.observer());
-        var host = environment.hosting();
-        var memory = host == null ? null : host.memory();
+        var memory = environment.hosting().memory();
         inbox = new Inbox<>(setup.nodeLimits(), metrics, this::isGathering, this::wakeLoop, memory);
-        var restoredState = RestoredState.of(setup);
+        var restoredState = RestoredState.of(setup, applied);
         var link =
                 metrics.counting(
                         environment.transport().join(setup.group(), new MessageReceiver()));
         var snapshots = snapshots(restoredState);
-        var applier = new Applier<>(setup, restoredState.state(), snapshots, this::fail);
+        var reader = new LogReader(environment, link, this::fail);
+        var applier = new Applier<>(setup, restoredState.state(), snapshots, reader, this::fail);
         var divergence = new DivergenceCheck(setup, link, applier, metrics.counterRecorder());
         var writer = new DiskWriter(environment, link, inbox, metrics, this::fail);
-        var reader = new LogReader(environment, link, this::fail);
+
         var apply = new SnapshotLanes.ApplyLane(applier::considerSnapshot, applier::appliedIndex);
         var snapshotLanes =
                 snapshots == null
@@ -93,6 +103,7 @@ public final class RunningMember<R> {
         loop = new EventLoop<>(setup, restoredState, inbox, lanes, metrics);
         loopLane = environment.runtime().nonBlockingLane("loop", this::runIteration);
         applier.onRun(this::onApplied);
+        applier.onUnusableSnapshot(() -> fetchSnapshot(true));
     }
 
     private @Nullable SnapshotBuilder snapshots(RestoredState restoredState) {
@@ -109,8 +120,9 @@ public final class RunningMember<R> {
         inbox.put(new Inbox.Item.LaneEvent<>(event));
     }
 
-    public static <R> RunningMember<R> start(RaftSetup<R> setup) {
-        var runningMember = new RunningMember<>(setup);
+    /// @param applied see [Machine#applied]
+    public static <R> RunningMember<R> start(RaftSetup<R> setup, EntryId applied) {
+        var runningMember = new RunningMember<>(setup, applied);
         runningMember.inbox.put(new Inbox.Item.Start<>());
         if (runningMember.lanes.snapshots() != null) {
             runningMember.lanes.snapshots().begin();
@@ -168,11 +180,16 @@ public final class RunningMember<R> {
         return lanes.readFile(from, request);
     }
 
-    public void fetchSnapshot() {
+    public CompletableFuture<EntryId> exportSnapshot(Path archive) {
+        return lanes.exportSnapshot(archive);
+    }
+
+    /// @param isDamaged whether this member's latest snapshot is useless
+    public void fetchSnapshot(boolean isDamaged) {
         var state = state();
         var leader = state.leader();
         if (leader != null && !leader.equals(setup.member())) {
-            lanes.fetchSnapshot(leader, state.term());
+            lanes.fetchSnapshot(leader, state.term(), isDamaged);
         }
     }
 
@@ -187,23 +204,7 @@ public final class RunningMember<R> {
         inbox.put(new Inbox.Item.AwaitState<>(wait));
     }
 
-    public Subscription watch(Consumer<RaftState> listener) {
-        return listeners().add(listener);
-    }
-
-    public Subscription watchGroup(Consumer<RaftState> listener) {
-        return listeners().addForGroup(listener);
-    }
-
-    public Subscription onLeaderChange(Consumer<RaftState> listener) {
-        return listeners().addForLeader(listener);
-    }
-
-    public Subscription onLeadership(LeadershipListener listener) {
-        return listeners().add(listener);
-    }
-
-    private StateListeners listeners() {
+    public StateListeners listeners() {
         return loop.statePublisher().listeners();
     }
 
@@ -213,9 +214,7 @@ public final class RunningMember<R> {
         if (lanes.applier().hasWork()) {
             lanes.applier().wake();
         }
-        if (setup.environment().hosting() != null) {
-            loop.onLocalRead();
-        }
+        loop.onLocalRead();
         if (isStopping.get()) {
             query.fail(stopped(false));
         }
@@ -248,7 +247,7 @@ public final class RunningMember<R> {
         }
         metrics.counterRecorder()
                 .count(RaftCounter.ENTRIES_APPLIED, lanes.applier().takeAppliedCommands());
-        if (loop.statePublisher().isFollowed() || loop.isGathering()) {
+        if (loop.statePublisher().isFollowed() || loop.isGathering() || loop.hasStaleApplyState()) {
             loopLane.wake();
         }
     }
@@ -257,6 +256,15 @@ public final class RunningMember<R> {
 
     public CompletableFuture<Void> termination() {
         return termination;
+    }
+
+    public CompletableFuture<Void> released() {
+        return released;
+    }
+
+    /// What is closed after the member.
+    public OpenResources resources() {
+        return resources;
     }
 
     public CompletableFuture<Throwable> failure() {
@@ -289,22 +297,67 @@ public final class RunningMember<R> {
         }
     }
 
+    /// Begins to stop, on another thread: the caller's may be interrupted, or one of this member's.
     public void stop() {
-        if (!isStopping.compareAndSet(false, true)) {
-            return;
+        if (isStopping.compareAndSet(false, true)) {
+            runtime.callBack(this::shutDown);
         }
+    }
+
+    /// Stops, and waits for that unless it is called on one of this member's lanes.
+    public void close() {
+        stop();
+        if (!runtime.isOnLane()) {
+            Callbacks.await(termination, Long.MAX_VALUE);
+        }
+    }
+
+    /// Any step that runs the application's code, such as the callbacks of a future that fails,
+    /// runs aside, and is waited for only for a time. The state machine is closed when its code has
+    /// returned, however late that is.
+    private void shutDown() {
         loopLane.close();
+        loop.onStopped();
         var notApplied = stopped(false);
         var maybeApplied = stopped(true);
-        inbox.close(notApplied);
-        loop.failAll(notApplied, maybeApplied);
-        var hasWritten = closeLanes(maybeApplied);
+        var notified = listeners().close();
+        var failed =
+                Callbacks.runAside(
+                        runtime::callBack,
+                        () -> {
+                            inbox.close(notApplied);
+                            loop.failAll(notApplied, maybeApplied);
+                        });
+        var idle = lanes.closeApplication(runtime);
+        var drained =
+                idle.thenCompose(ended ->
+                        Callbacks.runAside(
+                                runtime::callBack,
+                                () -> lanes.applier().failAll(maybeApplied, notApplied)));
+        var unused =
+                idle.thenCompose(ended ->
+                                machine.recovers()
+                                        ? Callbacks.runAside(runtime::execute, machine::close)
+                                        : completedFuture(true))
+                        .whenComplete((closed, thrown) -> onReleased(thrown));
+        var ended = CompletableFuture.allOf(notified, failed, drained, released);
+        var isPrompt = Callbacks.await(ended, 2 * Lanes.APPLY_GRACE_NANOS);
+        loop.failInFlight(maybeApplied); // A callback may be waiting for one of them.
+        if (!isPrompt
+                && !Callbacks.await(ended, Lanes.CLOSE_NANOS_MAX - 2 * Lanes.APPLY_GRACE_NANOS)) {
+            setup.environment()
+                    .logger(LOG)
+                    .warn(
+                            "member {} stops although its state machine or a callback has not returned",
+                            setup.member());
+        }
+        var hasWritten = lanes.closeLog();
         lanes.link().close();
-        lanes.applier().failAll(maybeApplied, notApplied);
         if (hasWritten) {
             closeStore();
         }
-        listeners().close();
+        setup.environment().hosting().close();
+        resources.close();
         var reason = failure.get();
         if (reason == null) {
             termination.complete(null);
@@ -313,20 +366,13 @@ public final class RunningMember<R> {
         }
     }
 
-    /// A callback on the apply lane may be blocked on a future of this member. Fail those futures
-    /// after a delay, so that the lane can stop.
-    private boolean closeLanes(RaftException.Stopped maybeApplied) {
-        var isClosed = new CompletableFuture<Boolean>();
-        var _ =
-                isClosed.completeOnTimeout(false, 2 * Lanes.APPLY_GRACE_NANOS, NANOSECONDS)
-                        .thenAccept(inTime -> {
-                            if (!inTime) {
-                                loop.failInFlight(maybeApplied);
-                            }
-                        });
-        var hasWritten = lanes.close(setup.environment().runtime());
-        isClosed.complete(true);
-        return hasWritten;
+    private void onReleased(@Nullable Throwable thrown) {
+        if (thrown != null) {
+            setup.environment()
+                    .logger(LOG)
+                    .warn("cannot close the state machine", Callbacks.unwrapped(thrown));
+        }
+        released.complete(null);
     }
 
     private void closeStore() {
@@ -376,6 +422,10 @@ public final class RunningMember<R> {
             if (isSnapshotOfOtherLeader(from, message)) {
                 metrics.counterRecorder()
                         .count(RaftCounter.MESSAGES_DROPPED); // The leader retries.
+            } else if (message instanceof PeerMessage.SnapshotRequest request
+                    && machine.recovers()) {
+                // The other member can use none that is older than its own.
+                var unused = lanes.takeSnapshot().thenRun(() -> lanes.onTransfer(from, request));
             } else if (message instanceof PeerMessage.Transfer transfer) {
                 lanes.onTransfer(from, transfer);
             } else if (message instanceof PeerMessage.AppliedDigest digest) {

@@ -51,14 +51,7 @@ public final class CounterRecorder {
                     case RaftException.Overloaded overloaded -> overloaded.limit();
                     case RaftException.TooLarge _ -> "requestSize";
                     case RaftException.DiskFull _ -> "disk";
-                    case RaftException.NoLeader _,
-                            RaftException.Superseded _,
-                            RaftException.TermMismatch _,
-                            RaftException.OutcomeUnknown _,
-                            RaftException.ChangeRejected _,
-                            RaftException.TimedOut _,
-                            RaftException.Stopped _ ->
-                            "";
+                    default -> "";
                 };
         if (!limit.isEmpty()) {
             rejections.computeIfAbsent(limit, _ -> new LongAdder()).add(requests);

@@ -34,7 +34,7 @@ public final class OperatorLog {
     private final long timeoutNanos;
     private final Logger log;
     private final UnprovenVoterWarnings unprovenVoters;
-    private boolean warnsOfRemoval = true;
+
     private boolean isForgeryLogged;
     private long forgeryLoggedAt;
 
@@ -50,11 +50,6 @@ public final class OperatorLog {
         unprovenVoters = new UnprovenVoterWarnings(self, 10 * timing.electionMaxNanos(), log);
     }
 
-    /// A host deletes a removed member itself, so the operator has nothing to do.
-    public void ignoreRemoval() {
-        warnsOfRemoval = false;
-    }
-
     /// Called in every iteration with a change, so unchanged values cost only a few comparisons.
     public void onState(RaftState before, RaftState after, long now) {
         if (before.term() != after.term() || !before.role().equals(after.role())) {
@@ -68,10 +63,9 @@ public final class OperatorLog {
                     describe(committed.membership()),
                     committed.id());
         }
-        if (warnsOfRemoval
-                && before.membershipStatus() != after.membershipStatus()
+        if (before.membershipStatus() != after.membershipStatus()
                 && after.membershipStatus() == MembershipStatus.REMOVED) {
-            log.warn("member {} was removed and can be stopped. Its id must never be reused", self);
+            log.info("member {} was removed and can be stopped. Its id must never be reused", self);
         }
         if (before.logTrust() != after.logTrust()) {
             onLogTrust(before.logTrust(), after.logTrust());

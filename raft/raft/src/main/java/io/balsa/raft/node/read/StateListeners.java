@@ -1,11 +1,11 @@
 package io.balsa.raft.node.read;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.balsa.raft.RaftState;
 import io.balsa.raft.Subscription;
-import io.balsa.raft.model.MemberId;
-import io.balsa.raft.model.Role;
-import io.balsa.raft.node.LeadershipListener;
 import io.balsa.raft.node.Node;
+import io.balsa.raft.node.runtime.Callbacks;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
 
@@ -14,15 +14,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.List;
-import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// The listeners to a member's state, on a lane of their own. They always get the latest state, one
-/// at a time, so a slow listener delays only other listeners. The lane is created with the first
-/// listener.
+/// The listeners to a member's state, on a lane of their own.
+///
+/// They always get the latest state, one at a time, so a slow listener delays only other listeners
+/// of the same member. The lane is created with the first listener.
 public final class StateListeners {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
@@ -33,19 +34,38 @@ public final class StateListeners {
     /// How many listeners want per-entry updates, which are expensive on a busy member.
     private final AtomicInteger detailed = new AtomicInteger();
 
+    /// The requests that no round of calls has served yet. The first one makes the calls.
+    private final AtomicInteger rounds = new AtomicInteger();
+
     private @Nullable Lane lane;
     private boolean isClosed;
 
-    private interface Listener {
-        void onState(RaftState state);
+    private static final class Listener {
+        final Consumer<RaftState> code;
+        final boolean isDetailed;
+        @Nullable RaftState seen;
+        volatile boolean isRemoved;
 
-        /// Whether it wants per-entry updates.
-        default boolean isDetailed() {
-            return false;
+        Listener(Consumer<RaftState> code, boolean isDetailed) {
+            this.code = code;
+            this.isDetailed = isDetailed;
         }
 
-        /// There will be no more states.
-        default void end() {}
+        void offer(RaftState state) {
+            var isSame =
+                    seen != null
+                            && (isDetailed
+                                    ? StatePublisher.isSame(seen, state)
+                                    : StatePublisher.isOfSameGroup(seen, state));
+            if (!isSame && !isRemoved) {
+                seen = state;
+                try {
+                    Callbacks.run("a listener", () -> code.accept(state));
+                } catch (Callbacks.Failure failure) {
+                    LOG.error("a state listener failed; it stays subscribed", failure.thrown());
+                }
+            }
+        }
     }
 
     StateListeners(NodeRuntime runtime, Supplier<RaftState> latest) {
@@ -66,95 +86,27 @@ public final class StateListeners {
             var woken = lane();
             if (woken != null) {
                 woken.wake();
+            } else {
+                runtime.execute(this::run);
             }
         }
     }
 
-    /// A listener for changes of the group: leader, term, membership, followers.
-    public Subscription addForGroup(Consumer<RaftState> listener) {
-        return subscribe(listener::accept);
-    }
-
-    public Subscription add(Consumer<RaftState> listener) {
-        return subscribe(
-                new Listener() {
-                    private @Nullable RaftState seen;
-
-                    @Override
-                    public boolean isDetailed() {
-                        return true;
-                    }
-
-                    @Override
-                    public void onState(RaftState state) {
-                        if (seen == null || !state.equalsIgnoringTime(seen)) {
-                            seen = state;
-                            listener.accept(state);
-                        }
-                    }
-                });
-    }
-
-    /// A listener for changes of the group's leader, as far as this member knows it.
-    public Subscription addForLeader(Consumer<RaftState> listener) {
-        return subscribe(
-                new Listener() {
-                    private long term;
-                    private @Nullable MemberId leader;
-
-                    @Override
-                    public void onState(RaftState state) {
-                        var isChanged =
-                                !Objects.equals(leader, state.leader())
-                                        || (leader != null && term != state.term());
-                        term = state.term();
-                        leader = state.leader();
-                        if (isChanged) {
-                            listener.accept(state);
-                        }
-                    }
-                });
-    }
-
-    public Subscription add(LeadershipListener listener) {
-        return subscribe(
-                new Listener() {
-                    private long term;
-
-                    @Override
-                    public void onState(RaftState state) {
-                        var leads = state.role() instanceof Role.Leader;
-                        if (term != 0 && (!leads || state.term() != term)) {
-                            end();
-                        }
-                        if (leads && term == 0) {
-                            term = state.term();
-                            listener.onBegin(term);
-                        }
-                    }
-
-                    @Override
-                    public void end() {
-                        if (term != 0) {
-                            var ended = term;
-                            term = 0;
-                            listener.onEnd(ended);
-                        }
-                    }
-                });
-    }
-
-    private Subscription subscribe(Listener listener) {
+    /// @param isDetailed whether it also wants every change of the log's positions
+    public Subscription add(Consumer<RaftState> code, boolean isDetailed) {
+        var listener = new Listener(code, isDetailed);
         listeners.add(listener);
-        detailed.addAndGet(listener.isDetailed() ? 1 : 0);
+        detailed.addAndGet(isDetailed ? 1 : 0);
         wake(true);
         return () -> {
+            listener.isRemoved = true;
             if (listeners.remove(listener)) {
-                detailed.addAndGet(listener.isDetailed() ? -1 : 0);
+                detailed.addAndGet(isDetailed ? -1 : 0);
             }
         };
     }
 
+    /// Null after the close.
     private synchronized @Nullable Lane lane() {
         if (lane == null && !isClosed) {
             lane = runtime.lane("watch", this::run);
@@ -162,32 +114,27 @@ public final class StateListeners {
         return lane;
     }
 
-    private synchronized @Nullable Lane endOfLane() {
-        isClosed = true;
-        return lane;
-    }
-
     private void run() {
-        for (var listener : listeners) {
-            notifySafely(() -> listener.onState(latest.get()));
+        for (var served = rounds.getAndIncrement() == 0 ? 1 : 0;
+                served > 0;
+                served = rounds.addAndGet(-served)) {
+            listeners.forEach(listener -> listener.offer(latest.get()));
         }
     }
 
-    private static void notifySafely(Runnable notification) {
-        try {
-            notification.run();
-        } catch (RuntimeException e) {
-            LOG.error("a state listener failed; it stays subscribed", e);
+    /// Stops the lane, and passes the last state to the listeners. Completes when they have it, or
+    /// when it is left to a call in progress.
+    public CompletableFuture<?> close() {
+        Lane last;
+        synchronized (this) {
+            isClosed = true;
+            last = lane;
+            lane = null;
         }
-    }
-
-    /// Stops the lane after the call in progress.
-    public void close() {
-        var last = endOfLane();
-        if (last != null) {
-            last.close();
+        if (last == null) {
+            return completedFuture(null);
         }
-        listeners.forEach(listener -> notifySafely(listener::end));
-        listeners.clear();
+        last.closeWithin(0);
+        return Callbacks.runAside(runtime::execute, this::run);
     }
 }

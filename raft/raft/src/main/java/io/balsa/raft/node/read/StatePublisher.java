@@ -4,6 +4,7 @@ import static java.util.Collections.unmodifiableSortedMap;
 
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftState;
+import io.balsa.raft.RaftState.ApplyState;
 import io.balsa.raft.RaftState.FollowerStatus;
 import io.balsa.raft.RaftState.LogState;
 import io.balsa.raft.RaftState.SnapshotTransfer;
@@ -37,6 +38,7 @@ public final class StatePublisher {
     private final StateListeners listeners;
     private SortedMap<MemberId, FollowerStatus> followers = unmodifiableSortedMap(new TreeMap<>());
     private long followersNotedAt = NEVER;
+    private ApplyState apply = ApplyState.APPLYING;
     private volatile RaftState state;
     private volatile boolean isAwaited;
     private volatile long heardAt = NEVER;
@@ -61,7 +63,43 @@ public final class StatePublisher {
 
     /// The state at the end of the latest iteration.
     public RaftState state() {
-        return state.at(applier.appliedIndex(), leaderContactAgeNanos());
+        return at(state, applier.appliedIndex(), leaderContactAgeNanos());
+    }
+
+    /// The apply lane may learn of a commit before it is published.
+    private static RaftState at(RaftState state, long appliedIndex, long leaderContactAgeNanos) {
+        var log = state.log();
+        var current =
+                appliedIndex == log.appliedIndex()
+                        ? log
+                        : new LogState(
+                                log.purged(),
+                                log.snapshot(),
+                                appliedIndex,
+                                Math.max(log.commitIndex(), appliedIndex),
+                                log.durableIndex(),
+                                log.last());
+        return new RaftState(
+                state.group(),
+                state.member(),
+                state.membershipStatus(),
+                state.logTrust(),
+                state.disk(),
+                state.apply(),
+                state.role(),
+                state.term(),
+                state.leader(),
+                current,
+                state.effective(),
+                state.committed(),
+                state.followers(),
+                leaderContactAgeNanos);
+    }
+
+    /// Whether two states are equal, ignoring the leader contact age.
+    public static boolean isSame(RaftState one, RaftState other) {
+        return one.appliedIndex() == other.appliedIndex()
+                && one.equals(at(other, one.appliedIndex(), one.leaderContactAgeNanos()));
     }
 
     /// The time since the last contact with a leader; [Long#MAX_VALUE] for never.
@@ -91,7 +129,8 @@ public final class StatePublisher {
     /// Called at the end of an iteration: publishes the new state and logs what has changed.
     ///
     /// @param followersNanos how old the status of the followers may be
-    public void publish(long now, long followersNanos, OperatorLog operatorLog) {
+    public void publish(long now, long followersNanos, ApplyState apply, OperatorLog operatorLog) {
+        this.apply = apply;
         heardAt = raft.heardAt();
         noteFollowers(now, followersNanos, operatorLog);
         var previous = state;
@@ -108,8 +147,12 @@ public final class StatePublisher {
         listeners.wake(!isOfSameGroup);
     }
 
-    private static boolean isOfSameGroup(RaftState before, RaftState after) {
+    /// Whether only the positions in the logs differ.
+    static boolean isOfSameGroup(RaftState before, RaftState after) {
         return before.term() == after.term()
+                && before.apply() == after.apply()
+                && before.disk() == after.disk()
+                && before.logTrust() == after.logTrust()
                 && Objects.equals(before.leader(), after.leader())
                 && before.role().getClass() == after.role().getClass()
                 && before.followers().keySet().equals(after.followers().keySet())
@@ -128,6 +171,7 @@ public final class StatePublisher {
                 || shown.membershipStatus() != raft.membershipStatus()
                 || shown.logTrust() != raft.logTrust()
                 || shown.disk() != raft.disk()
+                || shown.apply() != apply
                 || !log.purged().equals(raft.purged())
                 || !log.snapshot().equals(raft.snapshot())
                 || !shown.followers().equals(followers);
@@ -181,14 +225,17 @@ public final class StatePublisher {
     }
 
     private RaftState snapshot() {
+        var isStopped = apply == ApplyState.STOPPED;
         return new RaftState(
+                setup.group(),
                 setup.member(),
                 raft.membershipStatus(),
                 raft.logTrust(),
                 raft.disk(),
-                raft.role(),
+                apply,
+                isStopped ? new Role.Follower(null) : raft.role(),
                 raft.term(),
-                raft.leader(),
+                isStopped ? null : raft.leader(),
                 new LogState(
                         raft.purged(),
                         raft.snapshot(),
@@ -200,6 +247,13 @@ public final class StatePublisher {
                 raft.committedMembership(),
                 followers,
                 0);
+    }
+
+    /// Publishes the last state. Only call this after the event loop has stopped.
+    public void publishStop() {
+        apply = ApplyState.STOPPED;
+        followers = unmodifiableSortedMap(new TreeMap<>());
+        state = snapshot();
     }
 
     public void failAll(RaftException.Stopped reason) {

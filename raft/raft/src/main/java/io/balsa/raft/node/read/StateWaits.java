@@ -1,8 +1,8 @@
 package io.balsa.raft.node.read;
 
+import io.balsa.raft.Await;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftState;
-import io.balsa.raft.node.Await;
 import io.balsa.raft.node.apply.FutureCompleter;
 
 import org.jspecify.annotations.Nullable;

@@ -23,4 +23,10 @@ public interface NodeRuntime {
     /// Completes a future on behalf of a lane that must not block. The future's callbacks may be
     /// slow, or block on this member.
     void callBack(Runnable completion);
+
+    /// Runs application code that belongs to no lane, and may block in any way, also in native
+    /// code.
+    default void execute(Runnable code) {
+        callBack(code);
+    }
 }

@@ -23,6 +23,11 @@ public final class OpenResources implements AutoCloseable {
         open.remove(part);
     }
 
+    /// Unregisters everything.
+    public synchronized void releaseAll() {
+        open.clear();
+    }
+
     /// Closes everything that is left. A failure of one does not affect the others.
     @Override
     public synchronized void close() {

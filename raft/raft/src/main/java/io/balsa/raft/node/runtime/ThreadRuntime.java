@@ -29,6 +29,11 @@ public final class ThreadRuntime implements NodeRuntime {
     }
 
     @Override
+    public void execute(Runnable code) {
+        Thread.ofPlatform().name(name + "-application").daemon(true).start(code);
+    }
+
+    @Override
     public Lane lane(String lane, Runnable task) {
         var threadLane = new ThreadLane(name + "-" + lane, task);
         threadLane.thread.start();
@@ -49,6 +54,7 @@ public final class ThreadRuntime implements NodeRuntime {
 
         private void run() {
             while (!isClosed) {
+                Callbacks.clearInterrupt();
                 if (isDue.compareAndSet(true, false) || isTime()) {
                     wakeAt = Long.MAX_VALUE;
                     runOnce();

@@ -8,11 +8,11 @@ import static io.balsa.raft.node.metrics.SnapshotMerge.Failure.MERGE_UNKNOWN;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.raft.Incremental;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.node.MergePolicy;
-import io.balsa.raft.node.SnapshotMerger;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.SnapshotMerge;
 import io.balsa.raft.node.runtime.Nanos;
@@ -40,7 +40,7 @@ final class BackgroundMerge {
     private static final long PAUSE_FACTOR = 10;
 
     private final SnapshotStore store;
-    private final SnapshotMerger merger;
+    private final Incremental.Merger merger;
     private final MergePolicy policy;
     private final Observer observer;
     private final LongSupplier clock;
@@ -55,7 +55,7 @@ final class BackgroundMerge {
 
     BackgroundMerge(
             SnapshotStore store,
-            SnapshotMerger merger,
+            Incremental.Merger merger,
             MergePolicy policy,
             Environment environment) {
         this.store = store;

@@ -1,6 +1,6 @@
 package io.balsa.raft.node.snapshot;
 
-import io.balsa.raft.log.snapshot.SnapshotId;
+import io.balsa.raft.log.snapshot.SnapshotFile;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.SnapshotTransferLimits;
@@ -23,17 +23,18 @@ record FileSource(
         LongPredicate hasReached,
         SnapshotTransferLimits limits) {
 
-    /// The files for `snapshot`, which was the latest when it was opened. Null if there are none.
+    /// The files for a snapshot, which was the latest when it was opened. Null if there are none.
     ///
     /// @throws SnapshotChangingException if they might not match it
-    StateFiles.@Nullable Outgoing openFor(SnapshotId snapshot) throws IOException {
+    StateFiles.@Nullable Outgoing openFor(SnapshotFile file) throws IOException {
+        var snapshot = file.id();
         if (files == null) {
             return null;
         }
         if (!hasReached.test(snapshot.last().index())) {
             throw new SnapshotChangingException();
         }
-        var opened = files.open();
+        var opened = files.open(snapshot.last(), file.stream());
         if (latestIndex() != snapshot.last().index()) {
             opened.close(); // The files of the older snapshot may already be deleted.
             throw new SnapshotChangingException();

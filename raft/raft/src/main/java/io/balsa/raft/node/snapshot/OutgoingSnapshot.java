@@ -38,7 +38,7 @@ final class OutgoingSnapshot implements AutoCloseable {
         this.snapshot = snapshot;
         add(Manifest.fileOf(snapshot.id()), snapshot::read);
         try {
-            files = source.openFor(snapshot.id());
+            files = source.openFor(snapshot);
             if (files != null) {
                 addAll(files);
             }

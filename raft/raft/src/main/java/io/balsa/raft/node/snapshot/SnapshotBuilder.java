@@ -3,7 +3,6 @@ package io.balsa.raft.node.snapshot;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.raft.RaftException;
-import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.PersistedState;
@@ -13,6 +12,7 @@ import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.SnapshotPolicy;
+import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.SnapshotSave;
 import io.balsa.raft.node.runtime.Nanos;
@@ -48,6 +48,10 @@ public final class SnapshotBuilder {
     private volatile boolean isStoring;
     private volatile boolean isPeriodElapsed;
     private volatile boolean isStopping;
+
+    /// Set while the snapshot in progress is being aborted, and called when its view is closed.
+    private volatile @Nullable Runnable onAborted;
+
     private volatile boolean isClosed;
 
     // Used on the apply lane only.
@@ -115,7 +119,16 @@ public final class SnapshotBuilder {
 
     /// If a snapshot is due, takes a view of `machine`, which has applied everything up to
     /// `metadata`.
-    public void consider(StateMachine<?> machine, SnapshotMetadata metadata) {
+    public void consider(Machine<?> machine, SnapshotMetadata metadata) {
+        try {
+            takeViewIfDue(machine, metadata);
+        } catch (IOException failure) {
+            resetCounts();
+            onFailure(metadata, takeRequested(), failure);
+        }
+    }
+
+    private void takeViewIfDue(Machine<?> machine, SnapshotMetadata metadata) throws IOException {
         var isRequested = isPeriodElapsed || !requested.isEmpty();
         if (isBuilding || !(isRequested || policy.isReached(entries, bytes))) {
             return;
@@ -130,7 +143,7 @@ public final class SnapshotBuilder {
         var delta = latest == null || hasNoViews ? null : machine.delta();
         if (delta == null
                 && !isRequested
-                && !policy.isFullSnapshotDue(entries, bytes, store.chain().baseBytes())) {
+                && !SnapshotPolicy.isFullSnapshotDue(bytes, store.chain().baseBytes())) {
             return;
         }
         resetCounts();
@@ -142,8 +155,19 @@ public final class SnapshotBuilder {
                     new IllegalStateException("the state machine does not support snapshots"));
             return;
         }
+        onAborted = null;
         isBuilding = true;
         next.set(new PendingView(metadata, view, delta != null, takeRequested()));
+    }
+
+    /// Returns whether no view is open. Otherwise aborts its snapshot, and calls `onClosed` when it
+    /// is.
+    public boolean abort(Runnable onClosed) {
+        onAborted = onClosed;
+        if (!isBuilding) {
+            onAborted = null;
+        }
+        return !isBuilding;
     }
 
     public boolean hasWork() {
@@ -192,11 +216,11 @@ public final class SnapshotBuilder {
         var metadata = pending.metadata();
         try (var view = pending.view();
                 var draft = pending.isDelta ? store.extend(metadata) : store.begin(metadata)) {
-            var out = new StoppableOutput(draft.stream(), () -> isStopping);
+            var out = new StoppableOutput(draft.stream(), () -> isStopping || onAborted != null);
             view.writeTo(out);
             out.checkNotStopping();
             var writeNanos = nanosTaken.getAsLong();
-            store(draft, view);
+            store(draft, view, metadata);
             var nanos = nanosTaken.getAsLong();
             observer.onSaved(new SnapshotSave(writeNanos, nanos - writeNanos));
             LOG.info(
@@ -212,28 +236,42 @@ public final class SnapshotBuilder {
                         "aborted the snapshot up to entry {}: the member is stopping",
                         metadata.last());
                 fail(pending.callers(), stopped());
+            } else if (onAborted != null) {
+                requested.addAll(pending.callers());
             } else {
-                LOG.warn(
-                        "could not take a snapshot up to entry {}: {}. The log retains"
-                                + " these entries",
-                        metadata.last(),
-                        e.getMessage(),
-                        e);
-                fail(pending.callers(), e);
+                onFailure(metadata, pending.callers(), e);
             }
         } catch (Error e) {
             fail(pending.callers(), stopped()); // The member stops.
             throw e;
         } finally {
             isBuilding = false;
+            var waiting = onAborted;
+            if (waiting != null) {
+                waiting.run();
+            }
         }
     }
 
-    private void store(SnapshotDraft draft, StateView view) throws IOException {
+    private static void onFailure(
+            SnapshotMetadata metadata, List<CompletableFuture<EntryId>> callers, Exception reason) {
+        LOG.warn(
+                "could not take a snapshot up to entry {}: {}. The log retains these entries",
+                metadata.last(),
+                reason.getMessage(),
+                reason);
+        fail(callers, reason);
+    }
+
+    /// A later snapshot may have been received meanwhile.
+    private void store(SnapshotDraft draft, StateView view, SnapshotMetadata metadata)
+            throws IOException {
         isStoring = true;
         try {
             draft.finish();
-            view.onStored();
+            if (metadata.equals(store.latest())) {
+                view.onStored();
+            }
         } finally {
             isStoring = false;
         }

@@ -1,16 +1,23 @@
 package io.balsa.raft.node.snapshot;
 
+import io.balsa.raft.Incremental;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -23,6 +30,8 @@ public final class SnapshotLanes {
     private final Observer observer;
     private final Runnable consider;
     private final Lane lane;
+    private final FileSource source;
+    private final Queue<Runnable> exports = new ConcurrentLinkedQueue<>();
 
     /// What these lanes need of the apply lane.
     ///
@@ -40,23 +49,24 @@ public final class SnapshotLanes {
             LongSupplier term,
             ApplyLane apply) {
         this.builder = builder;
+        var machine = Machine.of(setup.machine());
         consider = apply.considerSnapshot();
         runtime = setup.environment().runtime();
         observer = setup.environment().observer();
-        merge = merge(setup);
+        merge = merge(setup, machine.merger());
         lane = runtime.lane("snapshot", this::run);
-        var source =
+        source =
                 new FileSource(
                         setup.member(),
-                        setup.machine().files(),
+                        machine.files(),
                         builder.store(),
                         index -> apply.appliedIndex().getAsLong() >= index && !builder.isStoring(),
                         setup.snapshots().transfer());
         traffic = new SnapshotTransferLane(source, link, report, term, setup.environment());
     }
 
-    private @Nullable BackgroundMerge merge(RaftSetup<?> setup) {
-        var merger = setup.machine().merger();
+    private @Nullable BackgroundMerge merge(
+            RaftSetup<?> setup, Incremental.@Nullable Merger merger) {
         var environment =
                 new BackgroundMerge.Environment(runtime::now, observer, builder::isStopping);
         return merger == null
@@ -82,6 +92,22 @@ public final class SnapshotLanes {
         return future;
     }
 
+    /// Takes a snapshot, and writes it with its files to `archive`. Completes with its last entry.
+    public CompletableFuture<EntryId> export(Path archive) {
+        return take().thenApplyAsync(
+                        taken -> {
+                            try {
+                                return SnapshotArchive.write(source, archive);
+                            } catch (IOException failure) {
+                                throw new CompletionException(failure);
+                            }
+                        },
+                        task -> {
+                            exports.add(task);
+                            lane.wake();
+                        });
+    }
+
     /// Called after a run of the apply lane, which may have supplied a view.
     public void onApplied() {
         if (builder.hasWork()) {
@@ -91,6 +117,9 @@ public final class SnapshotLanes {
 
     private void run() {
         var next = builder.run(runtime::now, observer);
+        for (var export = exports.poll(); export != null; export = exports.poll()) {
+            export.run();
+        }
         lane.wakeAt(merge == null ? next : Math.min(next, merge.run()));
         if (builder.isWanted()) {
             consider.run();
@@ -102,7 +131,8 @@ public final class SnapshotLanes {
         builder.stop();
     }
 
-    /// Stops both lanes. Only call this after the apply lane has stopped.
+    /// Stops both lanes, and waits for the application's code on them. Only call this after the
+    /// apply lane has stopped.
     public void close() {
         lane.close();
         builder.close();

@@ -51,6 +51,9 @@ final class SnapshotReceiver {
     /// The latest known term. A leader of an earlier one must not interrupt a transfer.
     private long term;
 
+    /// The last index of a snapshot that is to be replaced; 0 for none.
+    private long distrustedIndex;
+
     SnapshotReceiver(
             FileSource local,
             PeerTransport.Link link,
@@ -72,8 +75,18 @@ final class SnapshotReceiver {
         }
     }
 
+    void distrustLatest() {
+        distrustedIndex = local.latestIndex();
+    }
+
+    /// What this member tells a leader that it has.
+    private long usableIndex() {
+        var index = local.latestIndex();
+        return index > 0 && index == distrustedIndex ? index - 1 : index;
+    }
+
     void onProbe(MemberId from, long probedTerm) {
-        link.send(from, new SnapshotAck(probedTerm, local.latestIndex(), null, 0, false));
+        link.send(from, new SnapshotAck(probedTerm, usableIndex(), null, 0, false));
     }
 
     void onOffer(MemberId from, SnapshotOffer offer) {
@@ -97,7 +110,7 @@ final class SnapshotReceiver {
         }
         var id = transfer.offer.id();
         try {
-            if (local.latestIndex() < id.last().index() && !transfer.advance()) {
+            if (usableIndex() < id.last().index() && !transfer.advance()) {
                 if (transfer.receivedBytes() != transfer.acknowledgedBytes) {
                     transfer.acknowledge(false);
                 }
@@ -167,6 +180,7 @@ final class SnapshotReceiver {
                 download = null;
                 part.close();
             }
+            distrustedIndex = 0;
             observer.onTransfer(leader, TransferStep.RECEIVE_SUCCEEDED);
             LOG.info("received snapshot {} from member {}", offer.id(), leader);
             return true;
@@ -229,11 +243,7 @@ final class SnapshotReceiver {
             link.send(
                     leader,
                     new SnapshotAck(
-                            offer.term(),
-                            local.latestIndex(),
-                            offer.id(),
-                            acknowledgedBytes,
-                            hasFailed));
+                            offer.term(), usableIndex(), offer.id(), acknowledgedBytes, hasFailed));
         }
     }
 

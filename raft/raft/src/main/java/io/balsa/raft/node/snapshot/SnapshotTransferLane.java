@@ -13,7 +13,6 @@ import io.balsa.raft.node.PeerMessage.SnapshotProbe;
 import io.balsa.raft.node.PeerMessage.SnapshotRequest;
 import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.hosting.RateLimiter;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
 
@@ -57,14 +56,9 @@ public final class SnapshotTransferLane {
         this.link = link;
         this.term = term;
         var limits = source.limits();
-        var rateLimiter =
-                host == null
-                        ? new RateLimiter(limits.bytesPerSecondMax(), limits.windowBytes())
-                        : host.transferRate();
-        sender = new SnapshotSender(source, link, rateLimiter, report, observer);
-        if (host != null) {
-            sender.share(host.transfers().permit(lane::wake));
-        }
+        var shared = host.transfers(limits);
+        sender = new SnapshotSender(source, link, shared.rate(), report, observer);
+        sender.share(shared.permits().permit(lane::wake));
         blocks = new BlockReads(link, limits.chunkTimeoutNanos());
         receiver =
                 new SnapshotReceiver(
@@ -88,8 +82,15 @@ public final class SnapshotTransferLane {
         add(() -> sender.onPurged(index));
     }
 
-    public void fetch(MemberId leader, long term) {
-        add(() -> link.send(leader, new SnapshotRequest(term)));
+    /// @param isDamaged whether this member's latest snapshot is useless, even if the leader's is
+    ///   no later
+    public void fetch(MemberId leader, long term, boolean isDamaged) {
+        add(() -> {
+            if (isDamaged) {
+                receiver.distrustLatest();
+            }
+            link.send(leader, new SnapshotRequest(term));
+        });
     }
 
     public CompletableFuture<ByteBuffer> read(MemberId from, BlockRequest request) {

@@ -1,11 +1,14 @@
 package io.balsa.raft.node.snapshot;
 
+import io.balsa.raft.node.runtime.Callbacks;
+
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.function.BooleanSupplier;
 
-/// The stream of a snapshot that is being written. Fails when the member stops.
+/// The stream of a snapshot that is being written. Fails when the member stops, or restores
+/// another.
 final class StoppableOutput extends FilterOutputStream {
     private final BooleanSupplier isStopping;
 
@@ -15,8 +18,9 @@ final class StoppableOutput extends FilterOutputStream {
     }
 
     void checkNotStopping() throws IOException {
+        Callbacks.clearInterrupt();
         if (isStopping.getAsBoolean()) {
-            throw new IOException("the member is stopping");
+            throw new IOException("the snapshot was aborted");
         }
     }
 

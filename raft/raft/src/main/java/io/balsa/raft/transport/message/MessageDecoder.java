@@ -285,6 +285,7 @@ public final class MessageDecoder {
                     case TOO_MANY_READS ->
                             new Rejection.TooManyReads(rejected.getTooManyReads().getLimit());
                     case DISK_FULL -> new Rejection.DiskFull();
+                    case LOG_FULL -> new Rejection.LogFull();
                     case DISK_STALLED -> new Rejection.DiskStalled();
                     case TRANSFERRING ->
                             new Rejection.Transferring(

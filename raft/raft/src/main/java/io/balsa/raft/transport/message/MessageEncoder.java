@@ -275,6 +275,7 @@ public final class MessageEncoder {
             case Rejection.Transferring(var to) ->
                     rejected.getTransferringBuilder().setTo(to.value());
             case Rejection.DiskFull() -> rejected.setDiskFull(Wire.DiskFull.getDefaultInstance());
+            case Rejection.LogFull() -> rejected.setLogFull(Wire.LogFull.getDefaultInstance());
             case Rejection.DiskStalled() ->
                     rejected.setDiskStalled(Wire.DiskStalled.getDefaultInstance());
         }

@@ -1,5 +1,7 @@
 package io.balsa.raft.transport.protocol;
 
+import io.balsa.raft.spi.Transport;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -7,7 +9,7 @@ import java.util.List;
 /// Carries the transport's frames from one process to another: gRPC, HTTP or TCP.
 ///
 /// It has no policy: the transport decides who may connect, and owns the timeouts.
-public interface TransportProtocol {
+public interface TransportProtocol extends Transport.Protocol {
     /// One short word, for names of threads.
     String name();
 

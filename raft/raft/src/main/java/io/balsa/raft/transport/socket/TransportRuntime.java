@@ -47,6 +47,11 @@ final class TransportRuntime implements NodeRuntime {
     }
 
     @Override
+    public void execute(Runnable code) {
+        others.execute(code);
+    }
+
+    @Override
     public Lane nonBlockingLane(String name, Runnable task) {
         return new LoopLane(task);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.THROWABLE;
 
 import io.balsa.raft.Applied;
 import io.balsa.raft.RaftException;
+import io.balsa.raft.Snapshotting;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
 import io.balsa.raft.core.SnapshotMetadata;
@@ -166,7 +167,12 @@ class ApplierTest {
 
     private Applier<Integer> applier(
             RaftSetup<Integer> setup, @Nullable SnapshotBuilder snapshots) {
-        return new Applier<>(setup, RestoredState.of(setup).state(), snapshots, failures::add);
+        return new Applier<>(
+                setup,
+                RestoredState.of(setup, EntryId.NONE).state(),
+                snapshots,
+                Runnable::run,
+                failures::add);
     }
 
     private static RaftSetup<Integer> setup(
@@ -227,7 +233,7 @@ class ApplierTest {
         return new Entry(new EntryId(term, index), Entry.Kind.COMMAND, payload);
     }
 
-    private static final class Restorable implements StateMachine<Integer> {
+    private static final class Restorable implements StateMachine<Integer>, Snapshotting {
         @Override
         public Integer apply(EntryId id, ByteBuffer command) {
             return command.remaining();

@@ -7,38 +7,55 @@ import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.node.ManualClockGroup;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
 
 /// Checks that a member that was itself paused does not consider its peers unresponsive.
 class CoreTimerTest {
     private static final Event TIME_PASSED = new Event.TimePassed();
     private static final Event SHOW = new Event.HeartbeatRequested();
 
-    private final CoreTimer timer = new CoreTimer(new Timing(100, 1_000, 2_000));
+    private long coreDeadline;
+    private final CoreTimer timer =
+            new CoreTimer(new Timing(100, 1_000, 2_000), () -> coreDeadline);
+
+    private @Nullable Event poll(long deadline, long now) {
+        coreDeadline = deadline;
+        var events = new ArrayList<Event>();
+        timer.pollTimers(now, events::add);
+        return events.isEmpty() ? null : events.getFirst();
+    }
+
+    private long deadline(long deadline, long now) {
+        coreDeadline = deadline;
+        return timer.deadline(now);
+    }
 
     @Test
     void notifiesTheCoreOnTime() {
-        assertThat(timer.poll(500, 499)).isNull();
-        assertThat(timer.poll(500, 500)).isEqualTo(TIME_PASSED);
-        assertThat(timer.poll(600, 700)).isEqualTo(TIME_PASSED);
-        assertThat(timer.deadline(800, 700)).isEqualTo(800);
+        assertThat(poll(500, 499)).isNull();
+        assertThat(poll(500, 500)).isEqualTo(TIME_PASSED);
+        assertThat(poll(600, 700)).isEqualTo(TIME_PASSED);
+        assertThat(deadline(800, 700)).isEqualTo(800);
     }
 
     @Test
     void grantsOneGracePeriodAfterAPause() {
-        assertThat(timer.poll(500, 2_000)).isEqualTo(SHOW);
-        assertThat(timer.deadline(500, 2_000)).isEqualTo(2_500);
+        assertThat(poll(500, 2_000)).isEqualTo(SHOW);
+        assertThat(deadline(500, 2_000)).isEqualTo(2_500);
 
-        assertThat(timer.poll(500, 2_499)).isNull();
-        assertThat(timer.poll(500, 2_500)).isEqualTo(TIME_PASSED);
+        assertThat(poll(500, 2_499)).isNull();
+        assertThat(poll(500, 2_500)).isEqualTo(TIME_PASSED);
     }
 
     @Test
     void grantsAnotherGracePeriodAfterAnotherPause() {
-        assertThat(timer.poll(500, 2_000)).isEqualTo(SHOW);
-        assertThat(timer.deadline(2_100, 2_000)).isEqualTo(2_100); // It has heard from a peer.
+        assertThat(poll(500, 2_000)).isEqualTo(SHOW);
+        assertThat(deadline(2_100, 2_000)).isEqualTo(2_100); // It has heard from a peer.
 
-        assertThat(timer.poll(2_100, 4_000)).isEqualTo(SHOW);
+        assertThat(poll(2_100, 4_000)).isEqualTo(SHOW);
     }
 
     /// Every member has missed messages for longer than any timeout, because all of them were

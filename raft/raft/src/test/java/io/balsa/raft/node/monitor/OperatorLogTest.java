@@ -2,6 +2,7 @@ package io.balsa.raft.node.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.RaftState.FollowerStatus;
 import io.balsa.raft.RaftState.LogState;
@@ -37,10 +38,12 @@ class OperatorLogTest {
         var entry = new MembershipEntry(new EntryId(1, membershipIndex), LocalGroup.voters(1));
         var leader = MemberId.of(1);
         return new RaftState(
+                GroupId.FIRST,
                 TWO,
                 membershipStatus,
                 logTrust,
                 DiskState.WRITABLE,
+                RaftState.ApplyState.APPLYING,
                 new Role.Follower(leader),
                 1,
                 leader,
@@ -102,10 +105,12 @@ class OperatorLogTest {
     private static RaftState withRole(Role role, SortedMap<MemberId, FollowerStatus> followers) {
         var like = state(MembershipStatus.VOTER, LogTrust.PROVEN, 1);
         return new RaftState(
+                GroupId.FIRST,
                 TWO,
                 like.membershipStatus(),
                 like.logTrust(),
                 like.disk(),
+                RaftState.ApplyState.APPLYING,
                 role,
                 like.term(),
                 null,
@@ -117,11 +122,11 @@ class OperatorLogTest {
     }
 
     @Test
-    void warnsOnceOfItsOwnRemoval() {
+    void reportsItsOwnRemovalOnce() {
         show(MembershipStatus.REMOVED, LogTrust.PROVEN, 1);
         show(MembershipStatus.REMOVED, LogTrust.PROVEN, 1);
 
-        assertThat(lines.take()).singleElement().asString().startsWith("WARN member 2 was removed");
+        assertThat(lines.take()).singleElement().asString().startsWith("INFO member 2 was removed");
     }
 
     @Test

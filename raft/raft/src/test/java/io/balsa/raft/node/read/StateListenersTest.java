@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.LeadershipListener;
 import io.balsa.raft.node.LocalGroup;
 import io.balsa.raft.node.ManualRuntime;
 import io.balsa.raft.node.NodeLimits;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 
 class StateListenersTest {
     private final ManualRuntime runtime = new ManualRuntime();
@@ -48,7 +46,7 @@ class StateListenersTest {
     void doesNotNotifyGroupListenersOfEntries() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             var node = group.node(1);
-            node.watchGroup(seen::add);
+            node.listen(seen::add);
             runtime.run();
             assertThat(seen.getLast().role()).isInstanceOf(Role.Leader.class);
             assertThat(seen.getLast().membership().voters()).hasSize(1);
@@ -109,55 +107,16 @@ class StateListenersTest {
     }
 
     @Test
-    void alternatesBeginAndEndOfItsOwnLeadership() throws InterruptedException {
-        var events = new ArrayList<String>();
-        var ended = new CountDownLatch(1);
-        try (var group = LocalGroup.of(3)) {
-            var leader = group.leader();
-            var begun = new CountDownLatch(1);
-            var term = leader.state().term();
-            leader.onLeadership(
-                    new LeadershipListener() {
-                        @Override
-                        public void onBegin(long term) {
-                            events.add("begin " + term);
-                            begun.countDown();
-                        }
-
-                        @Override
-                        public void onEnd(long term) {
-                            events.add("end " + term);
-                            ended.countDown();
-                        }
-                    });
-            begun.await();
-            group.network().cut(leader.state().member());
-            ended.await();
-
-            assertThat(events).containsExactly("begin " + term, "end " + term);
-        }
-    }
-
-    @Test
-    void stopsALeadershipWithTheMember() {
-        var events = new ArrayList<Long>();
+    void theLastStateIsStoppedAndDoesNotLead() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
-            group.node(1)
-                    .onLeadership(
-                            new LeadershipListener() {
-                                @Override
-                                public void onBegin(long term) {
-                                    events.add(term);
-                                }
-
-                                @Override
-                                public void onEnd(long term) {
-                                    events.add(-term);
-                                }
-                            });
+            group.node(1).listen(seen::add);
             runtime.run();
+            assertThat(seen.getLast().isLeader()).isTrue();
+
             group.node(1).close();
-            assertThat(events).containsExactly(2L, -2L);
+
+            assertThat(seen.getLast().isLeader()).isFalse();
+            assertThat(seen.getLast().apply()).isEqualTo(RaftState.ApplyState.STOPPED);
         }
     }
 
@@ -169,7 +128,13 @@ class StateListenersTest {
             var lost = new CompletableFuture<RaftState>();
             var next = new CompletableFuture<RaftState>();
             var old = leader.state().member();
-            follower.onLeaderChange(state -> {
+            var deposed = new CompletableFuture<RaftState>();
+            leader.listen(state -> {
+                if (!state.isLeader()) {
+                    deposed.complete(state);
+                }
+            });
+            follower.listen(state -> {
                 if (state.leader() == null) {
                     lost.complete(state);
                 } else if (!old.equals(state.leader())) {
@@ -178,6 +143,7 @@ class StateListenersTest {
             });
             group.network().cut(old);
 
+            assertThat(deposed).succeedsWithin(LocalGroup.LONG);
             assertThat(next).succeedsWithin(LocalGroup.LONG);
             assertThat(next.join().term()).isGreaterThan(leader.state().term() - 1);
         }

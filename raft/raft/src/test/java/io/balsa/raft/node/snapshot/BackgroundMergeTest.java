@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.raft.Incremental;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.snapshot.IncomingSnapshot;
@@ -23,7 +24,6 @@ import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.node.LocalGroup;
 import io.balsa.raft.node.MergePolicy;
-import io.balsa.raft.node.SnapshotMerger;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.SnapshotMerge;
 import io.balsa.raft.node.metrics.SnapshotMerge.Trigger;
@@ -44,7 +44,7 @@ class BackgroundMergeTest {
     private static final MergePolicy POLICY = new MergePolicy(3, 1_000, SECONDS.toNanos(60));
 
     /// Leaves out every second byte.
-    private static final SnapshotMerger HALF =
+    private static final Incremental.Merger HALF =
             (snapshot, out) -> {
                 var bytes = snapshot.get().readAllBytes();
                 for (var i = 0; i < bytes.length; i += 2) {
@@ -64,11 +64,11 @@ class BackgroundMergeTest {
         store = DiskSnapshots.open(FileDisk.open(directory));
     }
 
-    private BackgroundMerge merging(SnapshotMerger merger) {
+    private BackgroundMerge merging(Incremental.Merger merger) {
         return merging(store, merger);
     }
 
-    private BackgroundMerge merging(SnapshotStore store, SnapshotMerger merger) {
+    private BackgroundMerge merging(SnapshotStore store, Incremental.Merger merger) {
         var observer =
                 new Observer() {
                     @Override

@@ -2,11 +2,13 @@ package io.balsa.raft.node.snapshot;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.spi.StateFiles;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,7 +45,7 @@ final class MemoryFiles implements StateFiles {
     }
 
     @Override
-    public Outgoing open() {
+    public Outgoing open(EntryId last, InputStream snapshot) {
         onOpen.run();
         open++;
         return new Transfer();

@@ -15,7 +15,6 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.snapshot.MemorySnapshots;
-import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;
@@ -466,12 +465,13 @@ class TransferTest {
 
     @Test
     void opensNoFilesUnlessTheyMatchTheSnapshot() throws IOException {
-        var id = new SnapshotId(LAST, 1, 1);
         var behind =
                 new FileSource(
                         leader.id, offered, leader.store, index -> index < LAST.index(), LIMITS);
-        assertThatThrownBy(() -> behind.openFor(id))
-                .isInstanceOf(FileSource.SnapshotChangingException.class);
+        try (var latest = requireNonNull(leader.store.open())) {
+            assertThatThrownBy(() -> behind.openFor(latest))
+                    .isInstanceOf(FileSource.SnapshotChangingException.class);
+        }
 
         offered.onOpen = () -> assertThatNoException().isThrownBy(() -> leader.takeSnapshot(LATER));
         assertFails();

@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 
@@ -58,15 +59,16 @@ public abstract class StateFilesContract<R, M extends StateMachine<R>> {
         var sent = snapshot.sendFiles(receiver, bytes / 2);
 
         assertThat(snapshot.sendFiles(receiver)).isEqualTo(bytes - sent);
-        receiver.restore(snapshot.content());
+        Machine.of(receiver).restore(snapshot.content());
         assertThat(state(receiver)).isEqualTo(state(sender));
     }
 
     @Test
     void keepsOpenFilesUnchangedDespiteNewerSnapshots() throws IOException {
         var sender = after(BEHIND, disk(1));
-        WrittenSnapshot.of(sender);
-        try (var outgoing = requireNonNull(sender.files()).open()) {
+        var first = WrittenSnapshot.of(sender);
+        try (var outgoing =
+                requireNonNull(Machine.of(sender).files()).open(EntryId.NONE, first.content())) {
             var before = WrittenSnapshot.read(outgoing);
 
             apply(sender, BEHIND + 1, 10 * AHEAD);
@@ -86,7 +88,7 @@ public abstract class StateFilesContract<R, M extends StateMachine<R>> {
         apply(receiver, BEHIND + 1, BEHIND + 5);
         WrittenSnapshot.of(receiver);
 
-        receiver.restore(snapshot.content());
+        Machine.of(receiver).restore(snapshot.content());
         assertThat(state(receiver)).isEqualTo(state(sender));
     }
 
@@ -106,12 +108,12 @@ public abstract class StateFilesContract<R, M extends StateMachine<R>> {
             disk.powerOn();
 
             var restarted = open(disk);
-            restarted.restore(own.content());
+            Machine.of(restarted).restore(own.content());
             assertThat(state(restarted)).isEqualTo(ownState);
             if (!isFinished) {
                 resend(snapshot, restarted);
             }
-            restarted.restore(snapshot.content());
+            Machine.of(restarted).restore(snapshot.content());
             assertThat(state(restarted)).isEqualTo(state(sender));
         }
     }
@@ -131,13 +133,13 @@ public abstract class StateFilesContract<R, M extends StateMachine<R>> {
             disk.keepPageCache(true);
             disk.powerOn();
             var restarted = open(disk);
-            restarted.restore(own.content());
+            Machine.of(restarted).restore(own.content());
             resend(snapshot, restarted);
 
             disk.powerOn();
 
             var last = open(disk);
-            last.restore(snapshot.content());
+            Machine.of(last).restore(snapshot.content());
             assertThat(state(last)).isEqualTo(state(sender));
         }
     }
@@ -148,7 +150,7 @@ public abstract class StateFilesContract<R, M extends StateMachine<R>> {
         try {
             snapshot.sendFiles(receiver);
             return true;
-        } catch (IOException | UncheckedIOException failure) {
+        } catch (IOException | UncheckedIOException | Machine.StorageFault failure) {
             if (disk.hasPower()) {
                 throw failure;
             }
@@ -183,7 +185,7 @@ public abstract class StateFilesContract<R, M extends StateMachine<R>> {
     /// All machines share one history, like the members of a group.
     private void apply(M machine, int first, int last) {
         for (var index = first; index <= last; index++) {
-            machine.apply(new EntryId(1, index), command(new SplittableRandom(index)));
+            Machine.of(machine).apply(new EntryId(1, index), command(new SplittableRandom(index)));
         }
     }
 }

@@ -6,12 +6,16 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.Checkpointing;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
+import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.CheckedStateMachine;
+import io.balsa.raft.node.machine.CheckedStateMachine;
+import io.balsa.raft.node.machine.Machine;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import java.io.ByteArrayInputStream;
@@ -19,6 +23,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -37,6 +43,9 @@ import java.util.random.RandomGenerator;
 public abstract class StateMachineContract<R, M extends StateMachine<R>> {
     private static final int COMMANDS = 500;
 
+    private final List<Path> directories = new ArrayList<>();
+    private final List<Machine<R>> opened = new ArrayList<>();
+
     /// A new, empty state machine.
     protected abstract M create() throws IOException;
 
@@ -52,14 +61,27 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
         return result;
     }
 
-    private record Machine<R, M extends StateMachine<R>>(M bare, CheckedStateMachine<R> checked) {
-        static <R, M extends StateMachine<R>> Machine<R, M> of(M bare) {
-            return new Machine<>(bare, new CheckedStateMachine<>(bare));
+    private record Subject<R, M extends StateMachine<R>>(M bare, CheckedStateMachine<R> checked) {}
+
+    private Subject<R, M> machine() throws IOException {
+        var bare = create();
+        if (bare instanceof Checkpointing) {
+            directories.add(Files.createTempDirectory("balsa-contract"));
         }
+        var adapted = Machine.of(bare, directories.isEmpty() ? null : directories.getLast());
+        opened.add(adapted);
+        if (adapted.recovers()) {
+            adapted.reopen();
+        }
+        return new Subject<>(bare, new CheckedStateMachine<>(adapted));
     }
 
-    private Machine<R, M> machine() throws IOException {
-        return Machine.of(create());
+    @AfterEach
+    void closeMachines() throws IOException {
+        opened.forEach(Machine::close);
+        for (var directory : directories) {
+            FileDisk.deleteDirectory(directory);
+        }
     }
 
     @Test
@@ -74,7 +96,7 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
                     .isEqualTo(result);
         }
         assertThat(state(one.bare)).isEqualTo(state(other.bare));
-        assertThat(state(one.bare)).isNotEqualTo(state(create()));
+        assertThat(state(one.bare)).isNotEqualTo(state(machine().bare));
     }
 
     @Test
@@ -136,7 +158,8 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
 
     @Test
     void forgetsEverythingThatASnapshotReplaces() throws IOException {
-        assumeTrue(create().files() == null, "files are only exchanged within one history");
+        assumeTrue(
+                machine().checked.files() == null, "files are only exchanged within one history");
         var empty = snapshot(machine());
         var machine = machine();
         apply(machine, 1, commands(6, COMMANDS));
@@ -146,7 +169,7 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
         snapshot(machine).install(other.checked);
         assertThat(state(other.bare)).isEqualTo(state(machine.bare));
         empty.install(other.checked);
-        assertThat(state(other.bare)).isEqualTo(state(create()));
+        assertThat(state(other.bare)).isEqualTo(state(machine().bare));
         var commands = commands(8, 100);
         assertThat(apply(other, 1, commands)).isEqualTo(apply(machine(), 1, commands));
     }
@@ -217,7 +240,7 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
     }
 
     private void write(
-            Machine<R, M> machine, StateView view, CompletableFuture<WrittenSnapshot> written) {
+            Subject<R, M> machine, StateView view, CompletableFuture<WrittenSnapshot> written) {
         try {
             written.complete(WrittenSnapshot.of(machine.checked, view));
         } catch (IOException | RuntimeException | Error failure) {
@@ -276,7 +299,7 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
                             }
                         });
         assertThatThrownBy(() -> copy.checked.restore(failing))
-                .isInstanceOf(IOException.class)
+                .isInstanceOfAny(IOException.class, Machine.StorageFault.class)
                 .hasMessageContaining("simulated read failure");
     }
 
@@ -290,7 +313,7 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
     }
 
     private List<@Nullable Object> apply(
-            Machine<R, M> machine, int firstIndex, List<ByteBuffer> commands) {
+            Subject<R, M> machine, int firstIndex, List<ByteBuffer> commands) {
         var results = new ArrayList<@Nullable Object>();
         for (var command : commands) {
             var id = new EntryId(1, firstIndex + results.size());
@@ -299,14 +322,14 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
         return results;
     }
 
-    private WrittenSnapshot snapshot(Machine<R, M> machine) throws IOException {
+    private WrittenSnapshot snapshot(Subject<R, M> machine) throws IOException {
         try (var view = view(machine)) {
             return WrittenSnapshot.of(machine.checked, view);
         }
     }
 
     /// Skips the test if the state machine takes no snapshots.
-    private StateView view(Machine<R, M> machine) {
+    private StateView view(Subject<R, M> machine) throws IOException {
         var view = machine.checked.view();
         assumeTrue(view != null, "the machine takes no snapshots");
         return requireNonNull(view);

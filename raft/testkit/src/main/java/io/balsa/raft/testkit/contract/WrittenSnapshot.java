@@ -6,6 +6,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.testkit.world.DirectTransfer;
 
@@ -34,7 +36,8 @@ final class WrittenSnapshot {
 
     /// Takes a snapshot, which becomes the latest of `machine`.
     static WrittenSnapshot of(StateMachine<?> machine) throws IOException {
-        try (var view = requireNonNull(machine.view(), "a machine that takes snapshots")) {
+        try (var view =
+                requireNonNull(Machine.of(machine).view(), "a machine that takes snapshots")) {
             return of(machine, view);
         }
     }
@@ -44,11 +47,12 @@ final class WrittenSnapshot {
         var bytes = new ByteArrayOutputStream();
         view.writeTo(bytes);
         view.onStored();
-        var files = machine.files();
+        var files = Machine.of(machine).files();
         if (files == null) {
             return new WrittenSnapshot(bytes.toByteArray(), Map.of());
         }
-        try (var outgoing = files.open()) {
+        try (var outgoing =
+                files.open(EntryId.NONE, new ByteArrayInputStream(bytes.toByteArray()))) {
             return new WrittenSnapshot(bytes.toByteArray(), read(outgoing));
         }
     }
@@ -78,7 +82,7 @@ final class WrittenSnapshot {
     /// Sends the files to `machine`, and restores it.
     void install(StateMachine<?> machine) throws IOException {
         sendFiles(machine);
-        machine.restore(content());
+        Machine.of(machine).restore(content());
     }
 
     /// Sends the files that `machine` lacks. Returns how many bytes that took.
@@ -88,7 +92,7 @@ final class WrittenSnapshot {
 
     /// The same, but abandons the transfer unfinished after `bytesMax`.
     long sendFiles(StateMachine<?> machine, long bytesMax) throws IOException {
-        var target = machine.files();
+        var target = Machine.of(machine).files();
         return target == null ? 0 : DirectTransfer.send(new CopiedFiles(files), target, bytesMax);
     }
 

@@ -61,7 +61,7 @@
 /// - `apply_single`, `apply_multiple`: `goesThroughTheSameStatesWithTheSameCommands`
 /// - `last_applied_state`: `hasTheEffectOfACommandWithItsIdWhereverThePowerFails`, and in raft-node
 ///   `DurableStateMachineTest#resumesAtItsPositionInTheLog`, checked by
-///   [io.balsa.raft.node.CheckedStateMachine]; the membership with it:
+///   [io.balsa.raft.node.machine.CheckedStateMachine]; the membership with it:
 ///   `DurableStateMachineTest#knowsTheMembershipThatItHasPassedInTheLog`,
 ///   `#keepsTheMembershipOfTheSnapshotThatItHasPassed`
 @NullMarked

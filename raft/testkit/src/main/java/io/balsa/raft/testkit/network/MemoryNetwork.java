@@ -4,6 +4,7 @@ import io.balsa.raft.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.spi.Transport;
 
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +22,7 @@ public final class MemoryNetwork implements TransportNetwork {
     private static final String ADDRESSES = "memory:";
 
     private final Map<Place, MemoryLink> links = new ConcurrentHashMap<>();
+    private final Map<MemberId, Transport.Receiver> receivers = new ConcurrentHashMap<>();
     private final Set<Route> cuts = ConcurrentHashMap.newKeySet();
     private final long messageBytesMax;
 
@@ -45,6 +47,30 @@ public final class MemoryNetwork implements TransportNetwork {
     @Override
     public PeerTransport open(MemberId member) {
         return new MemoryTransport(this, member);
+    }
+
+    /// The transport for a member or a host of this id: see [io.balsa.raft.HostBuilder#transport].
+    /// Use a new one for each start.
+    public Transport transport(MemberId member) {
+        return new Transport() {
+            @Override
+            public void start(Receiver receiver) {
+                receivers.put(member, receiver);
+            }
+
+            @Override
+            public void send(MemberId to, Traffic traffic, byte[] message) {
+                var receiver = receivers.get(to);
+                if (receiver != null && !cuts.contains(new Route(member, to))) {
+                    receiver.onMessage(member, message);
+                }
+            }
+
+            @Override
+            public void close() {
+                receivers.remove(member);
+            }
+        };
     }
 
     /// Other clusters have their own networks.

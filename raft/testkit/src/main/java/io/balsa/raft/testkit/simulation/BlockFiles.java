@@ -4,10 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.DiskFile;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.StateFiles;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,7 +90,7 @@ final class BlockFiles implements StateFiles {
     }
 
     @Override
-    public synchronized Outgoing open() throws IOException {
+    public synchronized Outgoing open(EntryId last, InputStream snapshot) throws IOException {
         var files = new LinkedHashMap<File, DiskFile>();
         for (var name : names(BLOCK)) {
             var file = disk.open(name);

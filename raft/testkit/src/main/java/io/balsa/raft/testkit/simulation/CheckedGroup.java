@@ -4,8 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.log.CheckedLogStore;
 import io.balsa.raft.log.snapshot.CheckedSnapshotStore;
-import io.balsa.raft.node.CheckedStateMachine;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.machine.CheckedStateMachine;
+import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.testkit.checker.GroupLogs;
 import io.balsa.raft.testkit.checker.PropertyChecker;
 import io.balsa.raft.testkit.checker.Violation;
@@ -138,7 +139,8 @@ public final class CheckedGroup {
                 setup.bootstrap(),
                 environment,
                 new CheckedStateMachine<>(
-                        new ObservedStateMachine<>(member, registers, trace, checker)));
+                        new ObservedStateMachine<>(
+                                member, Machine.of(registers), registers::digest, trace, checker)));
     }
 
     /// Throws a [Violation] if the history is not linearizable.

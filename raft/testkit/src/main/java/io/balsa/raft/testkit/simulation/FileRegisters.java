@@ -24,7 +24,7 @@ import java.util.List;
 ///
 /// Each command becomes a file. Every so often the file is the whole state instead, and those
 /// before it become garbage, so that files are both added and deleted as in a real storage engine.
-public final class FileRegisters implements RegisterStateMachine<Result> {
+public final class FileRegisters implements RegisterStateMachine<Result>, StateFiles.Owner {
     private static final int BLOCKS_MAX = 32;
 
     private final BlockFiles files;

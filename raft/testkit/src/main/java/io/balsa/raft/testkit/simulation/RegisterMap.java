@@ -2,6 +2,7 @@ package io.balsa.raft.testkit.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.raft.Snapshotting;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.testkit.history.Register;
@@ -21,7 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// A minimal state machine for simulations: a map of registers.
-public final class RegisterMap implements RegisterStateMachine<Result> {
+public final class RegisterMap implements RegisterStateMachine<Result>, Snapshotting {
     private static final String SEPARATOR = "\n";
     private static final String NOTHING = "";
 

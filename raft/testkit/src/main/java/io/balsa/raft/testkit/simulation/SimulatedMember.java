@@ -9,9 +9,10 @@ import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.CheckedStateMachine;
 import io.balsa.raft.node.Node;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.machine.CheckedStateMachine;
+import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;
@@ -55,7 +56,7 @@ final class SimulatedMember<R> implements FaultTarget {
     record Incarnation<R>(
             SimulatedRuntime process, Node<R> node, RegisterStateMachine<R> registers) {
         boolean keepsFiles() {
-            return registers.files() != null;
+            return Machine.of(registers).files() != null;
         }
     }
 
@@ -183,7 +184,12 @@ final class SimulatedMember<R> implements FaultTarget {
         var initialMembership = bootstraps ? group.initialMembership() : null;
         var observed =
                 new CheckedStateMachine<>(
-                        new ObservedStateMachine<>(id, registers, group.trace(), group.checker()));
+                        new ObservedStateMachine<>(
+                                id,
+                                Machine.of(registers),
+                                registers::digest,
+                                group.trace(),
+                                group.checker()));
         var setup = memberSetup.setup(id, initialMembership, world, observed);
         try {
             return Node.start(setup);

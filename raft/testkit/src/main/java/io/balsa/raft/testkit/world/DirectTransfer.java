@@ -2,9 +2,11 @@ package io.balsa.raft.testkit.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.StateFiles;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /// Sends a state machine's files to another one as two members would, but without a network.
@@ -15,8 +17,10 @@ public final class DirectTransfer {
     private DirectTransfer() {}
 
     /// Sends the files that `receiver` lacks. Returns how many bytes that took.
+    ///
+    /// @param sender must know the files of its latest snapshot without being told
     public static long send(StateFiles sender, StateFiles receiver) throws IOException {
-        try (var outgoing = sender.open()) {
+        try (var outgoing = sender.open(EntryId.NONE, InputStream.nullInputStream())) {
             return send(outgoing, receiver, Long.MAX_VALUE);
         }
     }

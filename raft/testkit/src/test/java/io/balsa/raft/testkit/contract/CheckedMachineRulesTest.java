@@ -4,10 +4,12 @@ import static io.balsa.raft.testkit.contract.ContractAssertions.assertBreaks;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.Durable;
+import io.balsa.raft.Snapshotting;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.CheckedStateMachine;
+import io.balsa.raft.node.machine.CheckedStateMachine;
 
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +27,8 @@ class CheckedMachineRulesTest {
     private final CheckedStateMachine<Integer> machine = new CheckedStateMachine<>(unruled);
 
     /// A state machine that behaves as the test says.
-    private static final class MisbehavingMachine implements StateMachine<Integer> {
+    private static final class MisbehavingMachine
+            implements StateMachine<Integer>, Snapshotting, Durable {
         private EntryId applied = EntryId.NONE;
         private Runnable meanwhile = () -> {};
 
@@ -95,7 +98,7 @@ class CheckedMachineRulesTest {
     }
 
     @Test
-    void oneViewIsOpenAtATime() {
+    void oneViewIsOpenAtATime() throws IOException {
         var view = requireNonNull(machine.view());
         assertBreaks("one view is open at a time", machine::view);
         view.close();

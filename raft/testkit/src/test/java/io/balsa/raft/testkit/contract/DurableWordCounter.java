@@ -1,5 +1,6 @@
 package io.balsa.raft.testkit.contract;
 
+import io.balsa.raft.Durable;
 import io.balsa.raft.StateView;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.model.EntryId;
@@ -15,7 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.TreeMap;
 
 /// Counts words on its own disk: one file, which each command replaces.
-class DurableWordCounter extends WordCounter {
+class DurableWordCounter extends WordCounter implements Durable {
     private static final String NAME = "tally";
     private static final String UNFINISHED = "tally.new";
 

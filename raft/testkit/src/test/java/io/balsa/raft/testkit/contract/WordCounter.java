@@ -2,6 +2,7 @@ package io.balsa.raft.testkit.contract;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.raft.Snapshotting;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Counts words, and keeps the contract of state machines.
-class WordCounter implements StateMachine<Long> {
+class WordCounter implements StateMachine<Long>, Snapshotting {
     final Map<String, Long> counts = new TreeMap<>();
 
     @Override

@@ -1,5 +1,6 @@
 package io.balsa.raft.testkit.simulation;
 
+import io.balsa.raft.Durable;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
 import io.balsa.raft.log.disk.Disk;
@@ -18,7 +19,7 @@ import java.nio.ByteBuffer;
 
 /// [FileRegisters] that rewrite a manifest after each command: the applied entry, and the names of
 /// the files. A snapshot is the same manifest.
-public final class DurableFileRegisters implements StateMachine<Result> {
+public final class DurableFileRegisters implements StateMachine<Result>, StateFiles.Owner, Durable {
     private static final String MANIFEST = "manifest";
     private static final String DRAFT = "manifest.new";
 

@@ -99,8 +99,8 @@ public final class Member implements AutoCloseable {
     private final MembershipRequests membership;
     private final Autopilot autopilot;
     private final WatchHub watches;
-    private final Subscription removal;
-    private final Subscription leaderChanges;
+    private final Subscription states;
+
     private final CompletableFuture<Void> removed = new CompletableFuture<>();
     private final Leases leases;
     private final Locks locks;
@@ -158,8 +158,12 @@ public final class Member implements AutoCloseable {
         this.pipeline = pipeline(tokens);
         this.membership = membership(electionNanos);
         this.watches = WatchHub.start(replica, events, settings.watches(), runtime);
-        this.removal = node.watchGroup(this::checkRemoval);
-        this.leaderChanges = node.onLeaderChange(this::resumeRequestsIfLed);
+        this.states =
+                node.listen(state -> {
+                    checkRemoval(state);
+                    resumeRequestsIfLed(state);
+                });
+
         this.leases = Leases.start(requests, core.leaseClock, electionNanos, runtime);
         this.locks = Locks.start(requests, watches, leases, scheduler);
         this.readiness = new Readiness(store, runtime);
@@ -520,8 +524,8 @@ public final class Member implements AutoCloseable {
     @Override
     public void close() {
         endStreams();
-        removal.close();
-        leaderChanges.close();
+        states.close();
+
         upkeep.close();
         node.close();
     }

@@ -157,7 +157,7 @@ public final class ClusterAdmin {
         var timeout = Duration.ofNanos(learner.timeoutNanos());
         return explained(
                         node.membership()
-                                .awaitCaughtUp(learner.member(), 0, timeout, _ -> {})
+                                .awaitCaughtUp(learner.member(), 0, timeout)
                                 .thenApply(_ -> entry))
                 .exceptionallyCompose(failure -> failedFuture(RequestFailure.afterWrite(failure)));
     }

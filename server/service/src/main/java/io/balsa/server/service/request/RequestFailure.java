@@ -125,7 +125,8 @@ public final class RequestFailure extends Exception {
                     case RaftException.Overloaded _ -> FailureCategory.OVERLOADED;
                     case RaftException.DiskFull _ -> FailureCategory.DISK_FULL;
                     case RaftException.TooLarge _ -> FailureCategory.TOO_LARGE;
-                    case RaftException.OutcomeUnknown _ -> FailureCategory.LEADER_LOST;
+                    case RaftException.OutcomeUnknown _, RaftException.SessionExpired _ ->
+                            FailureCategory.LEADER_LOST;
                     case RaftException.TimedOut _ -> FailureCategory.TIMED_OUT;
                     case RaftException.Stopped _ -> FailureCategory.STOPPED;
                 };

@@ -226,8 +226,7 @@ public final class ReplicatedStore {
                         replica -> replica.read(query, options.limits));
         var eventLoop = caller.eventLoop();
         var isQuick = query instanceof RangeQuery range && range.keys().isSingle();
-        var requestOptions = eventLoop != null && isQuick ? ONCE.readingOn(eventLoop) : ONCE;
-        return read(caller, query, reader, consistency, requestOptions);
+        return read(caller, query, reader, consistency, isQuick ? eventLoop : null);
     }
 
     private CompletableFuture<StoreResult> read(
@@ -235,12 +234,12 @@ public final class ReplicatedStore {
             Operation query,
             Function<KvStore, LazyResult> reader,
             Consistency consistency,
-            RequestOptions requestOptions) {
+            @Nullable Executor direct) {
         return retry(
                 () ->
                         unlessCancelled(
                                 caller,
-                                () -> readOnce(reader, forClient(consistency), requestOptions)),
+                                () -> readOnce(reader, forClient(consistency), ONCE, direct)),
                 (outcome, response) -> {
                     if (outcome instanceof KvResult ready && !StoreResult.isLarge(ready)) {
                         store.counters().addRead(query, ready);
@@ -317,7 +316,7 @@ public final class ReplicatedStore {
                         caller,
                         PermissionCheck.toRead(KeyRange.of(key)),
                         replica -> replica.history(key, changesMax));
-        return read(caller, RangeQuery.of(KeyRange.of(key)), reader, consistency, ONCE);
+        return read(caller, RangeQuery.of(KeyRange.of(key)), reader, consistency, null);
     }
 
     /// Reads the store with any function, if the caller meets `requirement` in the same state.
@@ -401,7 +400,7 @@ public final class ReplicatedStore {
     public <T> CompletableFuture<T> queryAsCluster(
             Function<KvStore, T> reader, Consistency consistency) {
         return this.<T, T>retry(
-                () -> readOnce(reader, consistency, ONCE),
+                () -> readOnce(reader, consistency, ONCE, null),
                 (result, response) -> response.complete(result),
                 Kind.READ);
     }
@@ -446,7 +445,11 @@ public final class ReplicatedStore {
 
     /// Checks once whether a linearizable read can be served now.
     public CompletableFuture<Void> confirm(Duration timeout) {
-        return readOnce(KvStore::needsBump, Consistency.LINEARIZABLE, ONCE.withTimeout(timeout))
+        return readOnce(
+                        KvStore::needsBump,
+                        Consistency.LINEARIZABLE,
+                        ONCE.withTimeout(timeout),
+                        null)
                 .thenAccept(needsBump -> {
                     if (needsBump) {
                         throw new CompletionException(
@@ -570,9 +573,12 @@ public final class ReplicatedStore {
     }
 
     private <T> CompletableFuture<T> readOnce(
-            Function<KvStore, T> reader, Consistency consistency, RequestOptions requestOptions) {
+            Function<KvStore, T> reader,
+            Consistency consistency,
+            RequestOptions options,
+            @Nullable Executor direct) {
         Supplier<CompletableFuture<T>> read =
-                () -> node.read(consistency, () -> reader.apply(store), requestOptions);
+                () -> node.read(consistency, () -> reader.apply(store), options, direct);
         return consistency == Consistency.LOCAL ? read.get() : ifMember(read);
     }
 

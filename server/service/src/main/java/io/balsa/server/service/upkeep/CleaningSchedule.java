@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.kv.store.files.Upkeep.Statistics;
-import io.balsa.raft.node.Trigger;
+import io.balsa.raft.node.NodeTrigger;
 import io.balsa.server.service.compaction.CompactionLog;
 
 import org.slf4j.Logger;
@@ -37,7 +37,7 @@ final class CleaningSchedule {
 
     private final Upkeep files;
     private final DiskSpace space;
-    private final Trigger trigger;
+    private final NodeTrigger trigger;
     private final CompactionLog compactions;
 
     private long lastLiveBytes = Long.MAX_VALUE;
@@ -50,7 +50,11 @@ final class CleaningSchedule {
     private long requestedBytes;
 
     CleaningSchedule(
-            Upkeep files, DiskSpace space, Trigger trigger, CompactionLog compactions, long now) {
+            Upkeep files,
+            DiskSpace space,
+            NodeTrigger trigger,
+            CompactionLog compactions,
+            long now) {
         this.files = files;
         this.space = space;
         this.trigger = trigger;

@@ -3,8 +3,8 @@ package io.balsa.server.service.upkeep;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.Consistency;
+import io.balsa.raft.Trigger;
 import io.balsa.raft.node.SnapshotPolicy;
-import io.balsa.raft.node.Trigger;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 

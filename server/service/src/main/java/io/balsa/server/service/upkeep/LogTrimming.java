@@ -3,7 +3,7 @@ package io.balsa.server.service.upkeep;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.kv.store.files.Upkeep.Statistics;
-import io.balsa.raft.node.Trigger;
+import io.balsa.raft.node.NodeTrigger;
 
 import java.util.concurrent.CompletableFuture;
 
@@ -17,14 +17,14 @@ final class LogTrimming {
     private static final int RESERVE_DIVISOR = 4;
 
     private final DiskSpace space;
-    private final Trigger trigger;
+    private final NodeTrigger trigger;
 
     private CompletableFuture<?> trimming = completedFuture(null);
 
     /// The smallest size of the revision files since the last attempt.
     private long trimmedAtBytes = Long.MIN_VALUE;
 
-    LogTrimming(DiskSpace space, Trigger trigger) {
+    LogTrimming(DiskSpace space, NodeTrigger trigger) {
         this.space = space;
         this.trigger = trigger;
     }

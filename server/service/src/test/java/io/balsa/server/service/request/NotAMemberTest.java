@@ -2,6 +2,7 @@ package io.balsa.server.service.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.RaftState.LogState;
 import io.balsa.raft.model.DiskState;
@@ -102,10 +103,12 @@ class NotAMemberTest {
             Membership known) {
         var entry = new MembershipEntry(EntryId.NONE, known);
         return new RaftState(
+                GroupId.FIRST,
                 MemberId.of(2),
                 membershipStatus,
                 LogTrust.PROVEN,
                 DiskState.WRITABLE,
+                RaftState.ApplyState.APPLYING,
                 role,
                 1,
                 leader,

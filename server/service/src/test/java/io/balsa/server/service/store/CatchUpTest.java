@@ -5,6 +5,7 @@ import static io.balsa.raft.model.LogTrust.UNPROVEN;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.RaftState.LogState;
 import io.balsa.raft.model.DiskState;
@@ -48,10 +49,12 @@ class CatchUpTest {
     private static RaftState state(LogTrust trust, long commitIndex, int lastIndex) {
         var last = lastIndex == 0 ? EntryId.NONE : new EntryId(1, lastIndex);
         return new RaftState(
+                GroupId.FIRST,
                 MemberId.of(2),
                 MembershipStatus.VOTER,
                 trust,
                 DiskState.WRITABLE,
+                RaftState.ApplyState.APPLYING,
                 new Role.Follower(LEADER),
                 1,
                 LEADER,

@@ -8,12 +8,14 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.GrowingFile;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.StateFiles;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -56,7 +58,7 @@ final class FileTransfer implements StateFiles {
     }
 
     @Override
-    public Outgoing open() throws IOException {
+    public Outgoing open(EntryId last, InputStream snapshot) throws IOException {
         synchronized (files.directoryLock) {
             // Each offer ends the tail, so a receiver that keeps failing would cause ever more
             // files.

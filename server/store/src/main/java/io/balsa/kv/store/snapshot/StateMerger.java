@@ -2,7 +2,7 @@ package io.balsa.kv.store.snapshot;
 
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.mvcc.KeyVersion;
-import io.balsa.raft.node.SnapshotMerger;
+import io.balsa.raft.Incremental;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 
 /// Merges a base snapshot and its deltas into a new base. Each is sorted, so it streams them side
 /// by side, in constant memory. Values are not touched.
-public final class StateMerger implements SnapshotMerger {
+public final class StateMerger implements Incremental.Merger {
     @Override
     public void merge(Supplier<InputStream> snapshot, OutputStream out) throws IOException {
         try {

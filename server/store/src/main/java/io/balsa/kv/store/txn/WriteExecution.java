@@ -19,7 +19,7 @@ import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.kv.store.mvcc.MvccStore;
 import io.balsa.kv.store.mvcc.WorkBudget;
-import io.balsa.raft.StateMachine.UnavailableException;
+import io.balsa.raft.node.machine.Machine.UnavailableException;
 
 import org.jspecify.annotations.Nullable;
 

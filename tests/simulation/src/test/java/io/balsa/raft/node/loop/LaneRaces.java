@@ -143,7 +143,13 @@ public final class LaneRaces {
         StateMachine<Integer> machine = (_, _) -> state[0]++ + state[1]++;
         var setup = RaftSetup.of(SELF, TIMING, null, environment(new MemoryLog()), machine);
         var applied = new CompletableFuture<Applied<Integer>>();
-        var applier = new Applier<>(setup, RestoredState.of(setup).state(), null, LaneRaces::fail);
+        var applier =
+                new Applier<>(
+                        setup,
+                        RestoredState.of(setup, EntryId.NONE).state(),
+                        null,
+                        Runnable::run,
+                        LaneRaces::fail);
         var reading = new CompletableFuture<Runnable>();
         var isWhole = new CompletableFuture<Boolean>();
         var id = new EntryId(1, 1);

@@ -52,7 +52,7 @@ final class ConsensusMetrics implements AutoCloseable {
     ConsensusMetrics(Node<?> node, ReplicatedStore store) {
         this.node = node;
         this.store = store;
-        this.subscription = node.watchGroup(this::onState);
+        this.subscription = node.listen(this::onState);
     }
 
     private synchronized void onState(RaftState state) {

@@ -1,23 +1,21 @@
 package io.balsa.raft.node;
 
+import io.balsa.raft.Trigger;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.loop.OperatorRequest;
 import io.balsa.raft.node.loop.RunningMember;
+import io.balsa.raft.node.runtime.Callbacks;
 import io.balsa.raft.spi.StateFiles;
 
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Manually triggers what a member would otherwise do automatically later, or never. For operators
-/// and tests.
-///
-/// Every call returns immediately. Its effect shows in [Node#state], and [Node#await] can wait for
-/// it. A call that is currently impossible has no effect. No call is lost, but calls made before
-/// the previous one was processed are coalesced.
-public final class Trigger {
+/// The [Trigger] of a [Node]. The server also uses it to repair a member.
+public final class NodeTrigger implements Trigger {
     private final RunningMember<?> runningMember;
     private final OperatorRequest election;
     private final OperatorRequest electionWithPreVote;
@@ -27,7 +25,7 @@ public final class Trigger {
     private volatile EntryId required = EntryId.NONE;
     private final AtomicLong purgeThrough = new AtomicLong();
 
-    Trigger(RunningMember<?> runningMember) {
+    NodeTrigger(RunningMember<?> runningMember) {
         this.runningMember = runningMember;
         election =
                 new OperatorRequest(
@@ -43,14 +41,7 @@ public final class Trigger {
                         () -> new Event.PurgeRequested(purgeThrough.getAndSet(0)));
     }
 
-    /// Campaigns now. Has no effect on a leader or on a member that is not eligible.
-    ///
-    /// Members that have a live leader do not vote for another (leader stickiness), so this does
-    /// not depose a leader. To change the leader, use [GroupMembership#transferLeadership].
-    ///
-    /// @param preVote whether to run a pre-vote first, which avoids disruption if the member cannot
-    ///   win (Raft thesis §9.6); without it, the member enters a new term, and a leader has to
-    ///   follow
+    @Override
     public void elect(boolean preVote) {
         (preVote ? electionWithPreVote : election).submit();
     }
@@ -74,16 +65,22 @@ public final class Trigger {
                 .submit();
     }
 
-    /// Makes a leader send heartbeats now.
+    @Override
     public void heartbeat() {
         heartbeat.submit();
     }
 
-    /// Takes a snapshot of the current state, regardless of the policy, after any snapshot in
-    /// progress. Completes with the last entry of the latest snapshot. Fails if the state machine
-    /// does not support snapshots or the disk is full.
+    @Override
     public CompletableFuture<EntryId> snapshot() {
-        return runningMember.takeSnapshot();
+        return Callbacks.detach(
+                runningMember.takeSnapshot(), runningMember.setup().environment().runtime());
+    }
+
+    @Override
+    public CompletableFuture<EntryId> exportSnapshot(Path archive) {
+        return Callbacks.detach(
+                runningMember.exportSnapshot(archive),
+                runningMember.setup().environment().runtime());
     }
 
     /// Reads a part of another member's state file ([StateFiles#read]), to repair this member's.
@@ -105,13 +102,12 @@ public final class Trigger {
     }
 
     /// Makes a follower request its leader's latest snapshot, although it has the log. It restores
-    /// that snapshot if it is stuck at an earlier entry ([StateMachine.UnavailableException]).
+    /// that snapshot if it is stuck at an earlier entry ([Machine.UnavailableException]).
     public void fetchSnapshot() {
-        runningMember.fetchSnapshot();
+        runningMember.fetchSnapshot(false);
     }
 
-    /// Purges the log up to `through`, inclusive, as far as a durable snapshot covers it. Ignores
-    /// the configured log retention.
+    @Override
     public void purge(long through) {
         purgeThrough.accumulateAndGet(through, Math::max);
         purge.submit();

@@ -1,4 +1,4 @@
-package io.balsa.raft.node;
+package io.balsa.raft.node.machine;
 
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.StateMachine;
@@ -7,7 +7,7 @@ import io.balsa.raft.log.ConcurrentUseCheck;
 import io.balsa.raft.log.ContractViolation;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.digest.PayloadChecksum;
-import io.balsa.raft.spi.StateFiles;
+import io.balsa.raft.spi.Entry;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,19 +24,24 @@ import java.util.function.Supplier;
 ///
 /// It computes two checksums per command, which is cheap enough for production. It cannot check
 /// that the state machine is deterministic; `StateMachineContract` in `raft-testkit` does.
-public final class CheckedStateMachine<R> implements StateMachine<R> {
+public final class CheckedStateMachine<R> implements ForwardingMachine<R> {
     private static final String CONTRACT = "StateMachine";
 
     private final ConcurrentUseCheck lane =
             new ConcurrentUseCheck(CONTRACT, "one thread at a time applies, views and restores");
     private final AtomicReference<@Nullable CheckedView> openView = new AtomicReference<>();
-    private final StateMachine<R> machine;
+    private final Machine<R> machine;
     private final PayloadChecksum checksum = new PayloadChecksum();
     private EntryId last = EntryId.NONE;
 
     /// Wraps `machine`.
     public CheckedStateMachine(StateMachine<R> machine) {
-        this.machine = machine;
+        this.machine = Machine.of(machine);
+    }
+
+    @Override
+    public Machine<R> machine() {
+        return machine;
     }
 
     private static void check(boolean condition, String rule, Supplier<String> seen) {
@@ -68,33 +73,23 @@ public final class CheckedStateMachine<R> implements StateMachine<R> {
     }
 
     @Override
-    public @Nullable StateView view() {
-        return checked(machine::view);
+    public @Nullable StateView view() throws IOException {
+        return checked(false);
     }
 
     @Override
-    public @Nullable StateView delta() {
-        return checked(machine::delta);
+    public @Nullable StateView delta() throws IOException {
+        return checked(true);
     }
 
-    @Override
-    public @Nullable SnapshotMerger merger() {
-        return machine.merger();
-    }
-
-    @Override
-    public @Nullable StateFiles files() {
-        return machine.files();
-    }
-
-    private @Nullable StateView checked(Supplier<@Nullable StateView> taken) {
+    private @Nullable StateView checked(boolean isDelta) throws IOException {
         lane.enter();
         try {
             check(
                     openView.get() == null,
                     "one view is open at a time",
                     () -> "a second view was requested at " + last);
-            var view = taken.get();
+            var view = isDelta ? machine.delta() : machine.view();
             if (view == null) {
                 return null;
             }
@@ -110,11 +105,27 @@ public final class CheckedStateMachine<R> implements StateMachine<R> {
     public void restore(InputStream in) throws IOException {
         lane.enter();
         try {
+            check(
+                    openView.get() == null,
+                    "no view is open during a restore",
+                    () -> "the view of " + last);
             machine.restore(in);
             last = EntryId.NONE; // The stream does not say which entries it covers.
         } finally {
             lane.leave();
         }
+    }
+
+    /// Each command is checked by itself.
+    @Override
+    public boolean batches(Entry command) {
+        return false;
+    }
+
+    @Override
+    public EntryId reopen() {
+        last = machine.reopen();
+        return last;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.balsa.raft.node;
 
+import io.balsa.raft.Await;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.RequestOptions;
@@ -9,6 +10,8 @@ import io.balsa.raft.model.Role;
 import io.balsa.raft.node.loop.QueueBudget;
 import io.balsa.raft.node.loop.RequestAdmission;
 import io.balsa.raft.node.loop.RunningMember;
+import io.balsa.raft.node.read.StatePublisher;
+import io.balsa.raft.node.runtime.Callbacks;
 import io.balsa.raft.node.runtime.Nanos;
 
 import java.time.Duration;
@@ -16,18 +19,8 @@ import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/// Waits for this member to reach a state. Each method returns a future of the first state that
-/// meets the condition.
-///
-/// Conditions are checked on every state change; no thread blocks. The future fails with
-/// [RaftException.TimedOut], which contains the last state, if the timeout expires; with
-/// [RaftException.Stopped] if the member stops; and immediately with [RaftException.Overloaded] if
-/// 4,096 futures are already pending (`waitsMax`). Callbacks on these futures may block, even on
-/// this member.
-///
-/// The state may already have changed when you read it. Only monotonic values, such as the commit
-/// index, are still valid.
-public final class Await {
+/// The [Await] of a [Node].
+public final class NodeAwait implements Await {
     /// High enough for any application, low enough to check all waits in every loop iteration.
     static final int WAITING_MAX = 4_096;
 
@@ -35,7 +28,7 @@ public final class Await {
     private final RequestAdmission<?> requests;
     private final QueueBudget waiting;
 
-    Await(RunningMember<?> runningMember, RequestAdmission<?> requests) {
+    NodeAwait(RunningMember<?> runningMember, RequestAdmission<?> requests) {
         this.runningMember = runningMember;
         this.requests = requests;
         var limit =
@@ -44,52 +37,52 @@ public final class Await {
         waiting = new QueueBudget(limit, limit);
     }
 
-    /// Waits until any leader is known.
+    @Override
     public CompletableFuture<RaftState> leader(Duration timeout) {
-        return until("a leader", state -> state.leader() != null, timeout);
+        return onLoop("a leader", state -> state.leader() != null, timeout);
     }
 
-    /// Waits until `leader` is known to be the leader.
+    @Override
     public CompletableFuture<RaftState> leader(MemberId leader, Duration timeout) {
-        return until(
+        return onLoop(
                 "member " + leader + " to become leader",
                 state -> leader.equals(state.leader()),
                 timeout);
     }
 
-    /// Waits until this member has this role. Use [Role.Leader] to wait for leadership.
+    @Override
     public CompletableFuture<RaftState> role(Class<? extends Role> role, Duration timeout) {
-        return until(
+        return onLoop(
                 "the role " + role.getSimpleName(),
                 state -> role.isInstance(state.role()),
                 timeout);
     }
 
-    /// Waits until the log has an entry at `index`, committed or not.
+    @Override
     public CompletableFuture<RaftState> log(long index, Duration timeout) {
-        return until(
+        return onLoop(
                 "entry " + index + " in the log",
                 state -> state.lastEntry().index() >= index,
                 timeout);
     }
 
-    /// Waits until everything up to `index` is known to be committed.
+    @Override
     public CompletableFuture<RaftState> committed(long index, Duration timeout) {
-        return until(
+        return onLoop(
                 "the commit of entry " + index, state -> state.commitIndex() >= index, timeout);
     }
 
-    /// Waits until the state machine has applied everything up to `index`.
+    @Override
     public CompletableFuture<RaftState> applied(long index, Duration timeout) {
-        return until(
+        return onLoop(
                 "entry " + index + " to be applied",
                 state -> state.appliedIndex() >= index,
                 timeout);
     }
 
-    /// Waits until this is the last membership in the log, and committed.
+    @Override
     public CompletableFuture<RaftState> membership(Membership membership, Duration timeout) {
-        return until(
+        return onLoop(
                 "the membership " + membership + " to be committed",
                 state ->
                         membership.equals(state.membership())
@@ -97,9 +90,9 @@ public final class Await {
                 timeout);
     }
 
-    /// Waits until the last membership in the log is committed, is not joint, and has these voters.
+    @Override
     public CompletableFuture<RaftState> voters(SortedSet<MemberId> voters, Duration timeout) {
-        return until(
+        return onLoop(
                 "the voters " + voters,
                 state ->
                         state.committed().equals(state.effective())
@@ -108,24 +101,23 @@ public final class Await {
                 timeout);
     }
 
-    /// Waits until the latest snapshot on disk contains everything up to `index`.
+    @Override
     public CompletableFuture<RaftState> snapshot(long index, Duration timeout) {
-        return until(
+        return onLoop(
                 "a snapshot up to entry " + index,
                 state -> state.log().snapshot().index() >= index,
                 timeout);
     }
 
-    /// Waits until everything up to `index` is purged from the log.
+    @Override
     public CompletableFuture<RaftState> purged(long index, Duration timeout) {
-        return until(
+        return onLoop(
                 "entry " + index + " to be purged",
                 state -> state.log().purged().index() >= index,
                 timeout);
     }
 
-    /// Waits until the state machine has applied everything that the group had committed at the
-    /// time of the call. After a restart, local reads are then at least as recent as before it.
+    @Override
     public CompletableFuture<RaftState> recovered(Duration timeout) {
         return new ReadBarrier(
                         this,
@@ -134,16 +126,54 @@ public final class Await {
                                 requests.read(
                                         Consistency.LINEARIZABLE,
                                         runningMember::state,
-                                        RequestOptions.DEFAULT.withTimeout(timeoutNanos)))
+                                        RequestOptions.DEFAULT.withTimeout(timeoutNanos),
+                                        null))
                 .begin(timeout);
     }
 
-    /// Waits until `condition` is true.
-    ///
-    /// @param what describes the condition, for the error message
-    /// @param condition runs on the member's event loop, so it must be fast
+    @Override
     public CompletableFuture<RaftState> until(
             String what, Predicate<RaftState> condition, Duration timeout) {
+        var future = onLoop(what, state -> false, timeout);
+        check(what, condition, timeout, future);
+        return future;
+    }
+
+    /// Checks the current state, and then each later one that differs.
+    private void check(
+            String what,
+            Predicate<RaftState> condition,
+            Duration timeout,
+            CompletableFuture<RaftState> future) {
+        var state = runningMember.state();
+        var runtime = runningMember.setup().environment().runtime();
+        var unused =
+                Callbacks.callAside(runtime::execute, "a condition", () -> condition.test(state))
+                        .whenComplete((isMet, thrown) -> {
+                            if (thrown != null) {
+                                future.completeExceptionally(thrown);
+                            } else if (isMet) {
+                                future.complete(state);
+                            } else if (!future.isDone()) {
+                                var changed = new CompletableFuture<RaftState>();
+                                runningMember.awaitState(
+                                        what,
+                                        next ->
+                                                future.isDone()
+                                                        || !StatePublisher.isSame(state, next),
+                                        Nanos.of(timeout),
+                                        changed);
+                                var repeated =
+                                        changed.thenRun(
+                                                () -> check(what, condition, timeout, future));
+                            }
+                        });
+    }
+
+    /// Like [#until], for Balsa's own conditions, which run on the event loop and must be fast.
+    public CompletableFuture<RaftState> onLoop(
+            String what, Predicate<RaftState> condition, Duration timeout) {
+
         var timeoutNanos = Nanos.of(timeout);
         var future = new CompletableFuture<RaftState>();
         var limit = waiting.add(1, 0);

@@ -1,0 +1,141 @@
+package io.balsa.raft.host;
+
+import io.balsa.raft.GroupId;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.model.DiskState;
+import io.balsa.raft.model.LogTrust;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.PeerMessage;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Finds out whether the groups of a drained host have their quorums without it. Thread-safe.
+///
+/// The host asks the other voters' hosts directly, for many groups in one message, so no quiescent
+/// group wakes up. A drained host confirms nothing, and a host is drained before it asks. So of two
+/// hosts that a group cannot spare together, at most one succeeds.
+final class QuorumCheck {
+    // The first byte of a message. The round and the probes follow.
+    static final byte REQUEST = 1;
+    static final byte RESPONSE = 2;
+
+    private static final int PROBE_BYTES = 3 * Long.BYTES;
+    private static final int PROBES_PER_MESSAGE_MAX = 1_024;
+
+    private final Shared shared;
+    private final Replicas<?> replicas;
+
+    // Guarded by this.
+    private long round;
+    private final Map<GroupId, Long> neededIndexes = new HashMap<>();
+    private final Set<Probe> confirmed = new HashSet<>();
+
+    /// Whether `member` works, and has the log up to `index`.
+    private record Probe(GroupId group, MemberId member, long index) {}
+
+    /// @param firstRound differs from those before a restart
+    QuorumCheck(Shared shared, Replicas<?> replicas, long firstRound) {
+        this.shared = shared;
+        this.replicas = replicas;
+        round = firstRound;
+    }
+
+    /// Forgets all responses.
+    synchronized void reset() {
+        round++;
+        neededIndexes.clear();
+        confirmed.clear();
+    }
+
+    /// Returns the groups that have not shown a quorum since the last [#reset], and asks again for
+    /// them.
+    synchronized List<GroupId> poll() {
+        var lacking = new ArrayList<GroupId>();
+        var requests = new TreeMap<MemberId, List<Probe>>();
+        for (var replica : replicas.running()) {
+            var state = replica.state();
+            var index =
+                    neededIndexes.computeIfAbsent(replica.group(), group -> state.commitIndex());
+            var probes =
+                    state.membership().voters().stream()
+                            .filter(voter -> !voter.equals(state.member()))
+                            .map(voter -> new Probe(replica.group(), voter, index))
+                            .toList();
+            var working = probes.stream().filter(confirmed::contains).map(Probe::member).toList();
+            if (state.membership().isVoter(state.member())
+                    && !state.membership().isQuorum(working)) {
+                lacking.add(replica.group());
+                probes.forEach(probe ->
+                        requests.computeIfAbsent(
+                                        ReplicaIds.hostOf(probe.member), host -> new ArrayList<>())
+                                .add(probe));
+            }
+        }
+        requests.forEach((host, probes) -> send(host, REQUEST, round, probes));
+        lacking.sort(Comparator.comparingLong(GroupId::value));
+        return lacking;
+    }
+
+    private void send(MemberId host, byte kind, long ofRound, List<Probe> probes) {
+        for (var first = 0; first < probes.size(); first += PROBES_PER_MESSAGE_MAX) {
+            var part =
+                    probes.subList(first, Math.min(probes.size(), first + PROBES_PER_MESSAGE_MAX));
+            var bytes =
+                    ByteBuffer.allocate(1 + Long.BYTES + part.size() * PROBE_BYTES)
+                            .put(kind)
+                            .putLong(ofRound);
+            part.forEach(probe ->
+                    bytes.putLong(probe.group.value())
+                            .putLong(probe.member.value())
+                            .putLong(probe.index));
+            shared.link().send(host, new PeerMessage.Application(bytes.flip()));
+        }
+    }
+
+    /// @param bytes what follows `kind`
+    void receive(MemberId host, byte kind, ByteBuffer bytes) {
+        if (bytes.remaining() % PROBE_BYTES != Long.BYTES) {
+            return;
+        }
+        var ofRound = bytes.getLong();
+        var probes = new ArrayList<Probe>();
+        while (bytes.hasRemaining()) {
+            probes.add(
+                    new Probe(
+                            new GroupId(bytes.getLong()),
+                            MemberId.of(Math.max(1, bytes.getLong())),
+                            bytes.getLong()));
+        }
+        if (kind == REQUEST) {
+            send(host, RESPONSE, ofRound, probes.stream().filter(this::works).toList());
+        } else {
+            confirm(ofRound, probes);
+        }
+    }
+
+    private synchronized void confirm(long ofRound, List<Probe> probes) {
+        if (ofRound == round) {
+            confirmed.addAll(probes);
+        }
+    }
+
+    private boolean works(Probe probe) {
+        var replica = replicas.running(probe.group);
+        if (replica == null || !replica.member().equals(probe.member)) {
+            return false;
+        }
+        var state = replica.node().state();
+        return state.apply() == RaftState.ApplyState.APPLYING
+                && state.disk() == DiskState.WRITABLE
+                && state.logTrust() == LogTrust.PROVEN
+                && state.lastEntry().index() >= probe.index;
+    }
+}

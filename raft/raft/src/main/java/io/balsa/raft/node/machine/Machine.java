@@ -1,0 +1,126 @@
+package io.balsa.raft.node.machine;
+
+import io.balsa.raft.ExactlyOnce;
+import io.balsa.raft.Incremental;
+import io.balsa.raft.RaftException;
+import io.balsa.raft.RequestId;
+import io.balsa.raft.StateDigest;
+import io.balsa.raft.StateMachine;
+import io.balsa.raft.StateView;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.StateFiles;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// A [StateMachine] with all optional abilities in one interface, so that it can be wrapped. Those
+/// that it lacks return null. Used by one thread at a time.
+///
+/// A method throws [StorageFault] if the state must be rebuilt, and [UnavailableException] if a
+/// command must be repeated. Any other unchecked exception stops the member.
+public interface Machine<R> extends StateMachine<R> {
+    /// Adapts an application's state machine.
+    ///
+    /// @param directory for a [Checkpointing] one
+    /// @throws IllegalArgumentException if it has abilities that exclude each other
+    static <R> Machine<R> of(StateMachine<R> machine, @Nullable Path directory) {
+        if (machine instanceof Machine<R> adapted) {
+            return adapted;
+        }
+        var guarded = new GuardedMachine<>(machine, directory);
+        return machine instanceof ExactlyOnce<R> codec
+                ? new SessionMachine<>(guarded, codec)
+                : guarded;
+    }
+
+    static <R> Machine<R> of(StateMachine<R> machine) {
+        return of(machine, null);
+    }
+
+    @Override
+    R apply(EntryId id, ByteBuffer command);
+
+    /// Whether this command may be passed to [#applyAll].
+    boolean batches(Entry command);
+
+    List<R> applyAll(List<Entry> commands);
+
+    /// What to propose for `command`. Thread-safe.
+    ///
+    /// @throws IllegalArgumentException if it has an id, but there are no sessions
+    ByteBuffer envelope(ByteBuffer command, @Nullable RequestId id);
+
+    @Nullable StateView view() throws IOException;
+
+    @Nullable StateView delta() throws IOException;
+
+    Incremental.@Nullable Merger merger();
+
+    @Nullable StateFiles files();
+
+    void restore(InputStream in) throws IOException;
+
+    StateDigest stateDigest();
+
+    /// See [Durable#applied]; [EntryId#NONE] for other state machines.
+    EntryId applied();
+
+    /// Whether it is [OnDisk]. Thread-safe.
+    boolean recovers();
+
+    /// Whether what a query has thrown means that the state must be rebuilt.
+    boolean isStorageFault(Throwable thrown);
+
+    /// Prepares the state of one that [#recovers] for the log, when there is no snapshot to
+    /// restore. Returns the last command that it has.
+    EntryId reopen();
+
+    /// Sets who is told, on any thread, of damage that is found between two calls.
+    void onDamage(Consumer<StorageFault> listener);
+
+    /// Called last.
+    void close();
+
+    /// The state machine's disk has failed, so its state is unknown.
+    final class StorageFault extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        public StorageFault(String message, Throwable cause) {
+            super(message, cause);
+        }
+    }
+
+    /// The command counts as applied, but its caller gets this exception.
+    final class Refusal extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private final RaftException reason;
+
+        Refusal(RaftException reason) {
+            super(reason);
+            this.reason = reason;
+        }
+
+        public RaftException reason() {
+            return reason;
+        }
+    }
+
+    /// Thrown by `apply` if it cannot read a part of its own state that the command needs, and has
+    /// changed nothing. The member applies the command again after a pause, so that local damage
+    /// never changes a result. Meanwhile it replicates, takes snapshots and serves local reads.
+    final class UnavailableException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        public UnavailableException(String message, Throwable cause) {
+            super(message, cause);
+        }
+    }
+}

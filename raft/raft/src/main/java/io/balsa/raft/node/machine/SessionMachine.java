@@ -1,0 +1,293 @@
+package io.balsa.raft.node.machine;
+
+import io.balsa.raft.ExactlyOnce;
+import io.balsa.raft.Incremental;
+import io.balsa.raft.RaftException;
+import io.balsa.raft.RequestId;
+import io.balsa.raft.StateView;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.node.runtime.Callbacks;
+import io.balsa.raft.node.session.SessionState;
+import io.balsa.raft.node.session.SessionTable;
+import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.StateFiles;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PushbackInputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/// Applies a command with a [RequestId] at most once, and keeps the sessions in the snapshots.
+///
+/// Such a command is proposed in an envelope: [#MAGIC], the id, and the command. Other commands are
+/// unchanged, unless they happen to begin with those bytes. A snapshot is the same bytes, the
+/// sessions, and the state machine's own content. So a state machine may become [ExactlyOnce]
+/// later, and keep its log and its snapshots.
+///
+/// An index is the [SessionTable]'s revision. Half of the memory is for sessions, half for results.
+final class SessionMachine<R> implements ForwardingMachine<R> {
+    private static final long MAGIC = 0xB415_A5E5_5104_E001L;
+    private static final int ENVELOPE_BYTES = 5 * Long.BYTES;
+
+    /// In the envelope of a command without an id.
+    private static final RequestId NO_ID = new RequestId(new UUID(0, 0), 0, 1);
+
+    // All members must evict alike, so these are part of the format.
+    private static final int SESSION_BYTES = 512;
+    private static final int RESULT_BYTES = 128;
+    private static final int RESULTS_PER_SESSION_MAX = 1_024;
+    private static final int LARGE_RESULT_DIVISOR = 16;
+
+    private final Machine<R> machine;
+    private final ExactlyOnce<R> codec;
+    private final long bytesMax;
+    private SessionTable<UUID, Result> table = new SessionTable<>("", new Measure());
+
+    /// @param bytes null if the result was too large to keep
+    private record Result(@Nullable ByteBuffer bytes) {}
+
+    private record Request(UUID session, long serial, long seenRevision)
+            implements SessionTable.Request<UUID> {
+        @Override
+        public boolean opens() {
+            return true;
+        }
+
+        @Override
+        public long acknowledgedBelow() {
+            return 0;
+        }
+    }
+
+    private record Measure() implements SessionTable.Measure<UUID, Result> {
+        @Override
+        public long bytes(Result result) {
+            return RESULT_BYTES + (result.bytes == null ? 0 : result.bytes.remaining());
+        }
+
+        /// The state machine's digest covers what the results come from.
+        @Override
+        public long hash(UUID session, long serial, Result result) {
+            return 0;
+        }
+    }
+
+    SessionMachine(Machine<R> machine, ExactlyOnce<R> codec) {
+        this.machine = machine;
+        this.codec = codec;
+        bytesMax = Callbacks.call("sessionBytesMax", codec::sessionBytesMax);
+    }
+
+    @Override
+    public Machine<R> machine() {
+        return machine;
+    }
+
+    // ---- Commands ----
+
+    @Override
+    public ByteBuffer envelope(ByteBuffer command, @Nullable RequestId id) {
+        if (id == null && !isEnvelope(command)) {
+            return command;
+        }
+        var own = id == null ? NO_ID : id;
+        return ByteBuffer.allocate(ENVELOPE_BYTES + command.remaining())
+                .putLong(MAGIC)
+                .putLong(own.session().getMostSignificantBits())
+                .putLong(own.session().getLeastSignificantBits())
+                .putLong(own.serial())
+                .putLong(id == null ? 0 : own.seenIndex())
+                .put(command.duplicate())
+                .flip();
+    }
+
+    private static boolean isEnvelope(ByteBuffer command) {
+        return command.remaining() >= ENVELOPE_BYTES && command.duplicate().getLong() == MAGIC;
+    }
+
+    /// Evictions must not depend on where a batch ends.
+    @Override
+    public boolean batches(Entry command) {
+        return machine.batches(command) && !isEnvelope(command.payload());
+    }
+
+    @Override
+    public R apply(EntryId id, ByteBuffer command) {
+        if (!isEnvelope(command)) {
+            return machine.apply(id, command);
+        }
+        command.position(command.position() + Long.BYTES);
+        var request =
+                new Request(
+                        new UUID(command.getLong(), command.getLong()),
+                        command.getLong(),
+                        command.getLong());
+        if (request.seenRevision == 0) {
+            return machine.apply(id, command.slice());
+        }
+        var first = table.outcome(request);
+        if (first != null) {
+            table.use(request);
+            return decode(first);
+        }
+        if (table.refusal(request, true) != null) {
+            throw expired("the group has forgotten this session or this request");
+        }
+        var result = machine.apply(id, command.slice());
+        table.remember(request, true, encode(result), id.index(), RESULTS_PER_SESSION_MAX);
+        while (table.sessionCount() * SESSION_BYTES > bytesMax / 2) {
+            table.evictSession();
+        }
+        while (table.outcomeBytes() > bytesMax / 2) {
+            table.evictOutcome();
+        }
+        return result;
+    }
+
+    private Result encode(R result) {
+        var bytes = Callbacks.call("encodeResult", () -> codec.encodeResult(result).clone());
+        return new Result(
+                bytes.length > bytesMax / LARGE_RESULT_DIVISOR ? null : ByteBuffer.wrap(bytes));
+    }
+
+    private R decode(Result result) {
+        var bytes = result.bytes;
+        if (bytes == null) {
+            throw expired("the command was applied, but its result was too large to keep");
+        }
+        return Callbacks.call("decodeResult", () -> codec.decodeResult(bytes.array().clone()));
+    }
+
+    private static Refusal expired(String why) {
+        return new Refusal(
+                new RaftException.SessionExpired(
+                        why
+                                + " (sessionBytesMax): check the state before proposing it again with a new request id"));
+    }
+
+    // ---- Snapshots ----
+
+    @Override
+    public @Nullable StateView view() throws IOException {
+        var view = machine.view();
+        if (view == null) {
+            return null;
+        }
+        var sessions = table.freeze();
+        return new StateView() {
+            @Override
+            public void writeTo(OutputStream out) throws IOException {
+                write(sessions, new DataOutputStream(out));
+                view.writeTo(out);
+            }
+
+            @Override
+            public void onStored() {
+                view.onStored();
+            }
+
+            @Override
+            public void close() {
+                view.close();
+            }
+        };
+    }
+
+    @Override
+    public @Nullable StateView delta() {
+        return null;
+    }
+
+    @Override
+    public Incremental.@Nullable Merger merger() {
+        return null;
+    }
+
+    @Override
+    public void restore(InputStream in) throws IOException {
+        var content = new PushbackInputStream(in, Long.BYTES);
+        table = read(content);
+        machine.restore(content);
+    }
+
+    @Override
+    public EntryId reopen() {
+        table = new SessionTable<>("", new Measure());
+        return machine.reopen();
+    }
+
+    @Override
+    public @Nullable StateFiles files() {
+        var files = machine.files();
+        return files == null
+                ? null
+                : new PrefixedFiles(
+                        files,
+                        snapshot -> {
+                            var content = new PushbackInputStream(snapshot, Long.BYTES);
+                            read(content);
+                            return content;
+                        });
+    }
+
+    private static void write(SessionTable.Frozen<UUID, Result> table, DataOutputStream out)
+            throws IOException {
+        out.writeLong(MAGIC);
+        out.writeLong(table.evicted().revision());
+        out.writeInt(table.sessions().size());
+        for (var session : table.sessions()) {
+            out.writeLong(session.name().getMostSignificantBits());
+            out.writeLong(session.name().getLeastSignificantBits());
+            out.writeLong(session.beforeOpening().revision());
+            out.writeLong(session.writes().lastRevision());
+            out.writeLong(session.floor());
+            out.writeInt(session.outcomes().size());
+            for (var outcome : session.outcomes().entrySet()) {
+                var bytes = outcome.getValue().bytes;
+                out.writeLong(outcome.getKey());
+                out.writeInt(bytes == null ? -1 : bytes.remaining());
+                if (bytes != null) {
+                    out.write(bytes.array());
+                }
+            }
+        }
+    }
+
+    /// Consumes nothing of a snapshot without sessions.
+    private static SessionTable<UUID, Result> read(PushbackInputStream content) throws IOException {
+        var start = content.readNBytes(Long.BYTES);
+        if (start.length < Long.BYTES || ByteBuffer.wrap(start).getLong() != MAGIC) {
+            content.unread(start);
+            return new SessionTable<>("", new Measure());
+        }
+        var in = new DataInputStream(content);
+        var evicted = new SessionState.Evicted(in.readLong(), false);
+        var sessions = new ArrayList<SessionState.Frozen<UUID, Result>>();
+        for (var left = in.readInt(); left > 0; left--) {
+            var name = new UUID(in.readLong(), in.readLong());
+            var beforeOpening = new SessionState.Evicted(in.readLong(), false);
+            var writes = new SessionState.Writes(in.readLong(), false);
+            var floor = in.readLong();
+            var results = new TreeMap<Long, Result>();
+            for (var count = in.readInt(); count > 0; count--) {
+                var serial = in.readLong();
+                var length = in.readInt();
+                results.put(
+                        serial,
+                        new Result(length < 0 ? null : ByteBuffer.wrap(in.readNBytes(length))));
+            }
+            sessions.add(new SessionState.Frozen<>(name, beforeOpening, writes, floor, results));
+        }
+        return new SessionTable<>(
+                new SessionTable.Frozen<>("", evicted, List.of(), sessions), new Measure());
+    }
+}
