@@ -55,7 +55,10 @@
 
   <properties>
     <java.version>25</java.version>
+    <!-- For the Raft library and its examples. The client has 17. -->
+    <library.java.version>21</library.java.version>
     <maven.compiler.release>${java.version}</maven.compiler.release>
+    <maven.compiler.testRelease>${java.version}</maven.compiler.testRelease>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Builds are reproducible if Maven runs on the same Java version. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>

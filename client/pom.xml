@@ -16,7 +16,6 @@
     <skipITs>true</skipITs>
     <!-- Applications may run on an older Java than the server. Only the tests start members. -->
     <maven.compiler.release>17</maven.compiler.release>
-    <maven.compiler.testRelease>${java.version}</maven.compiler.testRelease>
     <test.classes>concurrent</test.classes>
   </properties>
 

@@ -13,6 +13,7 @@
   <description>Example: an exchange's order book as a replicated state machine.</description>
 
   <properties>
+    <maven.compiler.release>${library.java.version}</maven.compiler.release>
     <unpublished>true</unpublished>
   </properties>
 

@@ -13,6 +13,7 @@
   <description>Example: the tutorial of docs/embed/guide.md, in under 100 lines.</description>
 
   <properties>
+    <maven.compiler.release>${library.java.version}</maven.compiler.release>
     <unpublished>true</unpublished>
   </properties>
 

@@ -13,6 +13,7 @@
   <description>Example: a key-value store with a Raft group per shard.</description>
 
   <properties>
+    <maven.compiler.release>${library.java.version}</maven.compiler.release>
     <unpublished>true</unpublished>
   </properties>
 

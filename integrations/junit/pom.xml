@@ -15,7 +15,6 @@
   <properties>
     <!-- On an older Java than the server's, it starts the members as processes. -->
     <maven.compiler.release>17</maven.compiler.release>
-    <maven.compiler.testRelease>${java.version}</maven.compiler.testRelease>
   </properties>
 
   <dependencies>

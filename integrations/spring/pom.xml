@@ -15,7 +15,6 @@
   <properties>
     <!-- Applications may run on an older Java than the server. Only the tests start members. -->
     <maven.compiler.release>17</maven.compiler.release>
-    <maven.compiler.testRelease>${java.version}</maven.compiler.testRelease>
   </properties>
 
   <dependencies>

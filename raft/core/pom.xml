@@ -11,4 +11,8 @@
   </parent>
   <artifactId>balsa-raft-core</artifactId>
   <description>The Raft protocol as a pure function of events.</description>
+
+  <properties>
+    <maven.compiler.release>${library.java.version}</maven.compiler.release>
+  </properties>
 </project>

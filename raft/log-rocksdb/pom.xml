@@ -12,6 +12,10 @@
   <artifactId>balsa-raft-log-rocksdb</artifactId>
   <description>A member's log in RocksDB.</description>
 
+  <properties>
+    <maven.compiler.release>${library.java.version}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>

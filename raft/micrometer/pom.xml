@@ -12,6 +12,10 @@
   <artifactId>balsa-raft-micrometer</artifactId>
   <description>The metrics of members and hosts for Micrometer.</description>
 
+  <properties>
+    <maven.compiler.release>${library.java.version}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>

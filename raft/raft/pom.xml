@@ -13,6 +13,7 @@
   <description>The Raft library, with ordinary dependencies on Netty and Protocol Buffers.</description>
 
   <properties>
+    <maven.compiler.release>${library.java.version}</maven.compiler.release>
     <test.classes>concurrent</test.classes>
     <!-- Many tests mostly wait for timeouts. -->
     <test.classes.per.core>3</test.classes.per.core>

@@ -13,6 +13,7 @@
   <description>Simulates whole groups, and tests that stores and transports keep their contracts.</description>
 
   <properties>
+    <maven.compiler.release>${library.java.version}</maven.compiler.release>
     <test.classes>concurrent</test.classes>
   </properties>
 

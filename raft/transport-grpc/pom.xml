@@ -13,6 +13,7 @@
   <description>Carries messages between members over gRPC.</description>
 
   <properties>
+    <maven.compiler.release>${library.java.version}</maven.compiler.release>
     <!-- tests/integration runs them, so that dependent modules need not wait. -->
     <skipITs>true</skipITs>
     <!-- gRPC and protobuf are automatic modules. -->

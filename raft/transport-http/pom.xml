@@ -13,6 +13,7 @@
   <description>Carries messages between members over HTTP/1.1.</description>
 
   <properties>
+    <maven.compiler.release>${library.java.version}</maven.compiler.release>
     <!-- Protobuf is an automatic module. -->
     <lint>all,-processing,-missing-explicit-ctor,-requires-automatic</lint>
   </properties>

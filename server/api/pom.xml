@@ -15,7 +15,6 @@
   <properties>
     <!-- Clients may run on an older Java than the server. -->
     <maven.compiler.release>17</maven.compiler.release>
-    <maven.compiler.testRelease>${java.version}</maven.compiler.testRelease>
     <lint>none</lint>
   </properties>
 

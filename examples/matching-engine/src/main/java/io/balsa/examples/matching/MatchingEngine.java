@@ -95,7 +95,7 @@ public final class MatchingEngine implements AutoCloseable {
     @Override
     public void close() {
         port.close();
-        var _ = member.shutdown(TIMEOUT).handle((_, _) -> true).join();
+        var unused = member.shutdown(TIMEOUT).handle((result, thrown) -> true).join();
         member.close();
     }
 }

@@ -41,7 +41,7 @@ public final class Main {
                             ? node.read(Consistency.LINEARIZABLE, counter::value).join()
                             : node.propose(Counter.add(Long.parseLong(line))).join().result();
             return value.toString();
-        } catch (NumberFormatException _) {
+        } catch (NumberFormatException e) {
             return "enter a number to add, or an empty line to read";
         } catch (CompletionException failure) {
             return "request failed: " + failure.getCause();

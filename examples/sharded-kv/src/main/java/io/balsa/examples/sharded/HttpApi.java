@@ -74,9 +74,10 @@ final class HttpApi implements AutoCloseable {
 
     private static int statusOf(@Nullable Throwable failure) {
         return switch (failure) {
-            case ShardedStore.NotHereException _ -> MISDIRECTED;
-            case RaftException _ -> UNAVAILABLE;
-            case IllegalArgumentException _, IllegalStateException _ -> 400;
+            case ShardedStore.NotHereException unused -> MISDIRECTED;
+            case RaftException unused -> UNAVAILABLE;
+            case IllegalArgumentException unused -> 400;
+            case IllegalStateException unused -> 400;
             case null, default -> 500;
         };
     }

@@ -43,7 +43,7 @@ public final class Main {
     private static void serve(String[] words, int priority) throws IOException {
         var id = Long.parseLong(words[1]);
         try (var store = new ShardedStore(id, words[2], Path.of(words[4]), priority);
-                var _ = new HttpApi(store, Integer.parseInt(words[3]))) {
+                var unused = new HttpApi(store, Integer.parseInt(words[3]))) {
             Runtime.getRuntime().addShutdownHook(new Thread(store::close));
             store.host().termination().join();
         }

@@ -59,7 +59,9 @@ final class Election {
             case CandidateState candidateState when candidateState.isTimeToRetry(state.now()) ->
                     onElectionTimeout();
             case LeaderState leaderState when leaderState.mustStepDown() -> stepDown();
-            case FollowerState _, CandidateState _, LeaderState _ -> {}
+            case FollowerState unused -> {}
+            case CandidateState unused -> {}
+            case LeaderState unused -> {}
         }
     }
 
@@ -318,14 +320,14 @@ final class Election {
     /// reads. A leader finds out when the entry that removes it is committed.
     void onRemoved() {
         switch (state.roleState()) {
-            case LeaderState _ -> {}
+            case LeaderState unused -> {}
             case FollowerState followerState -> {
                 state.campaignPolicy().learnRemoval();
                 if (followerState.reads() != null) {
                     followerState.reads().rejectAll();
                 }
             }
-            case CandidateState _ -> {
+            case CandidateState unused -> {
                 state.campaignPolicy().learnRemoval();
                 stepDown();
             }
@@ -340,26 +342,24 @@ final class Election {
     /// not entered that term yet, nor for a vote request before the leader stickiness check.
     static boolean advancesTerm(Message message) {
         return switch (message) {
-            case Message.RequestPreVote _,
-                    Message.PreVote _,
-                    Message.RequestVote _,
-                    Message.Removed _ ->
-                    false;
-            case Message.Vote _,
-                    Message.AppendEntries _,
-                    Message.Appended _,
-                    Message.Conflict _,
-                    Message.Heartbeat _,
-                    Message.HeartbeatResponse _,
-                    Message.CommitNotice _,
-                    Message.RequestReadIndex _,
-                    Message.ReadIndex _,
-                    Message.TimeoutNow _,
-                    Message.Isolate _,
-                    Message.Isolated _,
-                    Message.Readmit _,
-                    Message.Proven _ ->
-                    true;
+            case Message.RequestPreVote unused -> false;
+            case Message.PreVote unused -> false;
+            case Message.RequestVote unused -> false;
+            case Message.Removed unused -> false;
+            case Message.Vote unused -> true;
+            case Message.AppendEntries unused -> true;
+            case Message.Appended unused -> true;
+            case Message.Conflict unused -> true;
+            case Message.Heartbeat unused -> true;
+            case Message.HeartbeatResponse unused -> true;
+            case Message.CommitNotice unused -> true;
+            case Message.RequestReadIndex unused -> true;
+            case Message.ReadIndex unused -> true;
+            case Message.TimeoutNow unused -> true;
+            case Message.Isolate unused -> true;
+            case Message.Isolated unused -> true;
+            case Message.Readmit unused -> true;
+            case Message.Proven unused -> true;
         };
     }
 

@@ -38,7 +38,7 @@ final class Followers {
         var next = state.log().lastIndex() + 1;
         for (var member : membership.members()) {
             if (!member.equals(state.self())) {
-                progress.computeIfAbsent(member, _ -> new Progress(next, state.now()));
+                progress.computeIfAbsent(member, unused -> new Progress(next, state.now()));
             }
         }
     }
@@ -50,7 +50,7 @@ final class Followers {
         var members = effective.membership().members();
         for (var member : progress.keySet()) {
             if (!members.contains(member)) {
-                leaving.computeIfAbsent(member, _ -> new RemovalNotice(effective.index()));
+                leaving.computeIfAbsent(member, unused -> new RemovalNotice(effective.index()));
             }
         }
     }

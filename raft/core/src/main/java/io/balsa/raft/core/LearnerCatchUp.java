@@ -96,7 +96,8 @@ final class LearnerCatchUp {
                         || !leaderState.followers().readiness(learner).acceptsPromotion());
         readySince.keySet().retainAll(ready);
         var since = state.now() - state.config().options().promotionDelayNanos();
-        ready.removeIf(learner -> readySince.computeIfAbsent(learner, _ -> state.now()) > since);
+        ready.removeIf(
+                learner -> readySince.computeIfAbsent(learner, unused -> state.now()) > since);
         return ready;
     }
 

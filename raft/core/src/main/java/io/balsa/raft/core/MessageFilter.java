@@ -51,24 +51,24 @@ final class MessageFilter {
     /// removed leader leads until it has transferred leadership.
     private static boolean isRequest(Message message) {
         return switch (message) {
-            case Message.RequestPreVote _, Message.RequestVote _, Message.RequestReadIndex _ ->
-                    true;
-            case Message.PreVote _,
-                    Message.Vote _,
-                    Message.AppendEntries _,
-                    Message.Appended _,
-                    Message.Conflict _,
-                    Message.Heartbeat _,
-                    Message.HeartbeatResponse _,
-                    Message.CommitNotice _,
-                    Message.ReadIndex _,
-                    Message.TimeoutNow _,
-                    Message.Removed _,
-                    Message.Isolate _,
-                    Message.Isolated _,
-                    Message.Readmit _,
-                    Message.Proven _ ->
-                    false;
+            case Message.RequestPreVote unused -> true;
+            case Message.RequestVote unused -> true;
+            case Message.RequestReadIndex unused -> true;
+            case Message.PreVote unused -> false;
+            case Message.Vote unused -> false;
+            case Message.AppendEntries unused -> false;
+            case Message.Appended unused -> false;
+            case Message.Conflict unused -> false;
+            case Message.Heartbeat unused -> false;
+            case Message.HeartbeatResponse unused -> false;
+            case Message.CommitNotice unused -> false;
+            case Message.ReadIndex unused -> false;
+            case Message.TimeoutNow unused -> false;
+            case Message.Removed unused -> false;
+            case Message.Isolate unused -> false;
+            case Message.Isolated unused -> false;
+            case Message.Readmit unused -> false;
+            case Message.Proven unused -> false;
         };
     }
 
@@ -79,26 +79,28 @@ final class MessageFilter {
     }
 
     private boolean acceptsFromNonMember(MemberId from, Message message) {
+        var mayLead = mayLead(from, message.term());
+        var raisesNoTerm = message.term() <= state.term();
         return switch (message) {
-            case Message.RequestPreVote _ -> true; // Changes no state.
-            case Message.PreVote _, Message.Vote _, Message.Removed _ ->
-                    false; // Only members were sent requests.
-            case Message.AppendEntries _,
-                    Message.Heartbeat _,
-                    Message.CommitNotice _,
-                    Message.ReadIndex _,
-                    Message.TimeoutNow _,
-                    Message.Isolate _,
-                    Message.Readmit _,
-                    Message.Proven _ ->
-                    mayLead(from, message.term());
-            case Message.RequestVote _,
-                    Message.RequestReadIndex _,
-                    Message.Appended _,
-                    Message.Conflict _,
-                    Message.HeartbeatResponse _,
-                    Message.Isolated _ ->
-                    message.term() <= state.term() || mayLead(from, message.term());
+            case Message.RequestPreVote unused -> true; // Changes no state.
+            // Only members were sent requests.
+            case Message.PreVote unused -> false;
+            case Message.Vote unused -> false;
+            case Message.Removed unused -> false;
+            case Message.AppendEntries unused -> mayLead;
+            case Message.Heartbeat unused -> mayLead;
+            case Message.CommitNotice unused -> mayLead;
+            case Message.ReadIndex unused -> mayLead;
+            case Message.TimeoutNow unused -> mayLead;
+            case Message.Isolate unused -> mayLead;
+            case Message.Readmit unused -> mayLead;
+            case Message.Proven unused -> mayLead;
+            case Message.RequestVote unused -> raisesNoTerm || mayLead;
+            case Message.RequestReadIndex unused -> raisesNoTerm || mayLead;
+            case Message.Appended unused -> raisesNoTerm || mayLead;
+            case Message.Conflict unused -> raisesNoTerm || mayLead;
+            case Message.HeartbeatResponse unused -> raisesNoTerm || mayLead;
+            case Message.Isolated unused -> raisesNoTerm || mayLead;
         };
     }
 

@@ -113,7 +113,8 @@ public final class Raft {
             case LeaderState leaderState -> leaderState.flush();
             case FollowerState followerState when followerState.reads() != null ->
                     followerState.reads().flush();
-            case FollowerState _, CandidateState _ -> {}
+            case FollowerState unused -> {}
+            case CandidateState unused -> {}
         }
         return state.outbox().drain(state);
     }
@@ -139,7 +140,7 @@ public final class Raft {
             case Message.Heartbeat heartbeat -> followerReplication.onHeartbeat(from, heartbeat);
             case Message.CommitNotice notice -> followerReplication.onCommitNotice(from, notice);
             case Message.TimeoutNow request -> onTimeoutNow(request);
-            case Message.Removed _ -> election.onRemoved();
+            case Message.Removed unused -> election.onRemoved();
             case Message.Isolate notice -> {
                 if (state.ownLogTrust().onIsolate(notice)) {
                     election.stepDown();
@@ -147,33 +148,33 @@ public final class Raft {
             }
             case Message.Readmit notice -> state.ownLogTrust().onReadmit(notice);
             case Message.Proven notice -> state.ownLogTrust().onProven(notice);
-            case Message.Vote _,
-                    Message.Appended _,
-                    Message.Conflict _,
-                    Message.HeartbeatResponse _,
-                    Message.Isolated _,
-                    Message.RequestReadIndex _,
-                    Message.ReadIndex _ -> {
-                if (message.term() == state.term()) {
-                    onMessageOfThisTerm(from, message);
-                }
-            }
+            case Message.Vote unused -> onMessageIfOfThisTerm(from, message);
+            case Message.Appended unused -> onMessageIfOfThisTerm(from, message);
+            case Message.Conflict unused -> onMessageIfOfThisTerm(from, message);
+            case Message.HeartbeatResponse unused -> onMessageIfOfThisTerm(from, message);
+            case Message.Isolated unused -> onMessageIfOfThisTerm(from, message);
+            case Message.RequestReadIndex unused -> onMessageIfOfThisTerm(from, message);
+            case Message.ReadIndex unused -> onMessageIfOfThisTerm(from, message);
         }
     }
 
-    private void onMessageOfThisTerm(MemberId from, Message message) {
+    /// For responses and requests for a read index, which count only in their own term.
+    private void onMessageIfOfThisTerm(MemberId from, Message message) {
+        if (message.term() != state.term()) {
+            return;
+        }
         switch (state.roleState()) {
             case LeaderState leaderState -> leaderState.onMessage(from, message);
             case FollowerState followerState -> {
-                if (message instanceof Message.ReadIndex(_, var requestId, var index)
+                if (message instanceof Message.ReadIndex readIndex
                         && followerState.reads() != null) {
-                    followerReplication.learnCommit(followerState, index);
-                    followerState.reads().onResponse(requestId, index);
+                    followerReplication.learnCommit(followerState, readIndex.index());
+                    followerState.reads().onResponse(readIndex.read(), readIndex.index());
                 }
             }
-            case CandidateState _ when message instanceof Message.Vote vote ->
+            case CandidateState unused when message instanceof Message.Vote vote ->
                     election.onVote(from, vote);
-            case CandidateState _ -> {}
+            case CandidateState unused -> {}
         }
     }
 
@@ -194,11 +195,14 @@ public final class Raft {
                                 proposed.proposal(), followerState.leader(), state.term());
                 state.outbox().emit(forward);
             }
-            case FollowerState _, CandidateState _ -> {
-                var reason = new Rejection.NotLeader(state.leader());
-                state.outbox().emit(new Effect.Reject(proposed.proposal(), reason));
-            }
+            case FollowerState unused -> reject(proposed);
+            case CandidateState unused -> reject(proposed);
         }
+    }
+
+    private void reject(Event.Proposed proposed) {
+        var reason = new Rejection.NotLeader(state.leader());
+        state.outbox().emit(new Effect.Reject(proposed.proposal(), reason));
     }
 
     private void onReadRequested(Event.ReadRequested request) {
@@ -207,11 +211,13 @@ public final class Raft {
                     leaderState.reads().add(request.read(), request.lease(), null);
             case FollowerState followerState when followerState.reads() != null ->
                     followerState.reads().add(request.read(), request.lease());
-            case FollowerState _, CandidateState _ -> {
-                var rejected = new Effect.RejectRead(request.read(), new Rejection.NotLeader(null));
-                state.outbox().emit(rejected);
-            }
+            case FollowerState unused -> reject(request);
+            case CandidateState unused -> reject(request);
         }
+    }
+
+    private void reject(Event.ReadRequested request) {
+        state.outbox().emit(new Effect.RejectRead(request.read(), new Rejection.NotLeader(null)));
     }
 
     private void onSnapshotReceived(Event.SnapshotReceived received) {
@@ -293,8 +299,8 @@ public final class Raft {
         state.durability().onPersisted(sequence);
         switch (state.roleState()) {
             case LeaderState leaderState -> leaderState.onPersisted();
-            case CandidateState _ -> election.onPersisted();
-            case FollowerState _ -> {}
+            case CandidateState unused -> election.onPersisted();
+            case FollowerState unused -> {}
         }
     }
 

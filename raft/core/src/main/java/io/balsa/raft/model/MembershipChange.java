@@ -19,9 +19,9 @@ public sealed interface MembershipChange {
     /// The addresses that this change names. If it names several for a member, the last one.
     default SortedMap<MemberId, String> addresses() {
         return switch (this) {
-            case AddLearners(var added, _) -> added;
+            case AddLearners learners -> learners.addresses();
             case AddVoters(var added) -> added;
-            case ReplaceVoters(var wanted, _) -> wanted;
+            case ReplaceVoters voters -> voters.addresses();
             case SetAddress(var member, var address) -> {
                 var moved = new TreeMap<MemberId, String>();
                 moved.put(member, address);
@@ -33,7 +33,9 @@ public sealed interface MembershipChange {
                 changes.forEach(change -> all.putAll(change.addresses()));
                 yield all;
             }
-            case Promote _, RemoveVoters _, RemoveLearners _ -> new TreeMap<>();
+            case Promote unused -> new TreeMap<>();
+            case RemoveVoters unused -> new TreeMap<>();
+            case RemoveLearners unused -> new TreeMap<>();
         };
     }
 

@@ -66,7 +66,7 @@ public final class RocksLog implements LogStore {
 
     @Override
     public void write(LogWrite write) throws IOException {
-        try (var _ = use()) {
+        try (var unused = use()) {
             checkUsable();
             checkFits(write);
             checkSpace(write);
@@ -155,7 +155,7 @@ public final class RocksLog implements LogStore {
 
     @Override
     public void purge(EntryId through) throws IOException {
-        try (var _ = use()) {
+        try (var unused = use()) {
             checkUsable();
             var before = state;
             if (through.index() <= before.base().index()) {
@@ -165,7 +165,7 @@ public final class RocksLog implements LogStore {
                     through.index() <= before.last().index()
                             && idAt(through.index()).equals(through),
                     "a purge names an entry of the log");
-            change(_ -> new LogState(before.ballot(), through, before.last()));
+            change(ignored -> new LogState(before.ballot(), through, before.last()));
             database.deleteFilesThrough(through.index());
         } catch (RocksDBException failed) {
             failure = failed;
@@ -178,7 +178,7 @@ public final class RocksLog implements LogStore {
     @Override
     public List<Entry> read(long firstIndex, long lastIndex, long bytesMax) throws IOException {
         var entries = new ArrayList<Entry>();
-        try (var _ = use()) {
+        try (var unused = use()) {
             if (firstIndex <= state.base().index()) {
                 return entries;
             }

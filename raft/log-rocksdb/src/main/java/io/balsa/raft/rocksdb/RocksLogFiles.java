@@ -106,7 +106,7 @@ public final class RocksLogFiles implements LogFiles {
     private Ballot ballotAfterLoss() throws IOException {
         try (var log = open()) {
             return log.recovery().ballot().withCorruption(log.recovery().log().lastEntry());
-        } catch (CorruptLogException _) {
+        } catch (CorruptLogException e) {
             return ballot().withCorruption(Ballot.UNKNOWN);
         }
     }
@@ -117,7 +117,7 @@ public final class RocksLogFiles implements LogFiles {
         try (var database = Database.open(directory.resolve(DATABASE), false)) {
             var state = database.state();
             return state == null ? Ballot.NONE : state.ballot();
-        } catch (RocksDBException _) {
+        } catch (RocksDBException e) {
             return Ballot.NONE;
         }
     }

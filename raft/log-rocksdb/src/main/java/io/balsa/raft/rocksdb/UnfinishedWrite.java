@@ -1,8 +1,6 @@
 package io.balsa.raft.rocksdb;
 
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
-import static java.nio.channels.FileChannel.MapMode.READ_ONLY;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
@@ -10,10 +8,9 @@ import io.balsa.raft.spi.CorruptLogException;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.EOFException;
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,17 +33,36 @@ final class UnfinishedWrite {
     private static final int FULL = 1;
     private static final int FIRST = 2;
     private static final int MIDDLE = 3;
-    private static final ValueLayout.OfInt INT =
-            ValueLayout.JAVA_INT_UNALIGNED.withOrder(LITTLE_ENDIAN);
-    private static final ValueLayout.OfShort SHORT =
-            ValueLayout.JAVA_SHORT_UNALIGNED.withOrder(LITTLE_ENDIAN);
+    private static final ByteBuffer ZEROS = ByteBuffer.allocate(SECTOR_BYTES);
 
     private final String name;
-    private final MemorySegment content;
+    private final FileChannel channel;
+    private final long size;
 
-    private UnfinishedWrite(String name, MemorySegment content) {
+    /// The block that was read last, and its offset.
+    private final ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES);
+
+    private long blockAt = -1;
+
+    private UnfinishedWrite(String name, FileChannel channel) throws IOException {
         this.name = name;
-        this.content = content;
+        this.channel = channel;
+        this.size = channel.size();
+    }
+
+    /// The bytes of the file at `offset`, which lie within one block.
+    private ByteBuffer bytes(long offset, long length) throws IOException {
+        var start = offset - offset % BLOCK_BYTES;
+        if (start != blockAt) {
+            block.clear().limit((int) Math.min(BLOCK_BYTES, size - start));
+            while (block.hasRemaining()) {
+                if (channel.read(block, start + block.position()) < 0) {
+                    throw new EOFException(name + " was truncated while it was read");
+                }
+            }
+            blockAt = start;
+        }
+        return block.slice((int) (offset - start), (int) length).order(LITTLE_ENDIAN);
     }
 
     /// @param database the directory of a database that is not open
@@ -57,11 +73,7 @@ final class UnfinishedWrite {
             throw RocksErrors.corruption("its write-ahead log is missing");
         }
         try (var channel = FileChannel.open(file, READ, WRITE)) {
-            long end;
-            try (var arena = Arena.ofConfined()) {
-                var content = channel.map(READ_ONLY, 0, channel.size(), arena);
-                end = new UnfinishedWrite(file.getFileName().toString(), content).completeBytes();
-            }
+            var end = new UnfinishedWrite(file.getFileName().toString(), channel).completeBytes();
             if (end < channel.size()) {
                 channel.truncate(end);
                 channel.force(true);
@@ -78,10 +90,10 @@ final class UnfinishedWrite {
     }
 
     /// The end of the last complete write.
-    private long completeBytes() throws CorruptLogException {
+    private long completeBytes() throws IOException {
         var write = 0L;
         var offset = 0L;
-        while (offset < content.byteSize()) {
+        while (offset < size) {
             var left = BLOCK_BYTES - offset % BLOCK_BYTES;
             if (left < HEADER_BYTES) {
                 offset += left; // No record begins here.
@@ -100,15 +112,15 @@ final class UnfinishedWrite {
         return write;
     }
 
-    private int length(long offset) {
-        return Short.toUnsignedInt(content.get(SHORT, offset + 4));
+    private int length(long offset) throws IOException {
+        return Short.toUnsignedInt(bytes(offset + 4, 2).getShort());
     }
 
-    private int type(long offset) {
-        return content.get(JAVA_BYTE, offset + 6);
+    private int type(long offset) throws IOException {
+        return bytes(offset + 6, 1).get();
     }
 
-    private boolean isRecord(long offset) {
+    private boolean isRecord(long offset) throws IOException {
         var bytes = bytesLeft(offset) - HEADER_BYTES;
         return bytes >= 0
                 && type(offset) != 0
@@ -118,17 +130,17 @@ final class UnfinishedWrite {
 
     /// From `offset` to the end of its block or of the file.
     private long bytesLeft(long offset) {
-        return Math.min(BLOCK_BYTES - offset % BLOCK_BYTES, content.byteSize() - offset);
+        return Math.min(BLOCK_BYTES - offset % BLOCK_BYTES, size - offset);
     }
 
-    private boolean isIntact(long offset, long length) {
+    private boolean isIntact(long offset, long length) throws IOException {
         var crc = new CRC32C();
-        crc.update(content.asSlice(offset + 6, length + 1).asByteBuffer());
+        crc.update(bytes(offset + 6, length + 1));
         var masked = Integer.rotateRight((int) crc.getValue(), 15) + 0xa282ead8;
-        return masked == content.get(INT, offset);
+        return masked == bytes(offset, 4).getInt();
     }
 
-    private void checkIsUnfinished(long write, long offset) throws CorruptLogException {
+    private void checkIsUnfinished(long write, long offset) throws IOException {
         if (isFollowed(offset) || !(endsWithin(offset) || hasEmptySector(write))) {
             throw RocksErrors.corruption(
                     "%s, offset %,d: a write is corrupt".formatted(name, offset));
@@ -136,8 +148,8 @@ final class UnfinishedWrite {
     }
 
     /// Whether another write begins after `offset`.
-    private boolean isFollowed(long offset) {
-        for (var next = offset + 1; next <= content.byteSize() - HEADER_BYTES; next++) {
+    private boolean isFollowed(long offset) throws IOException {
+        for (var next = offset + 1; next <= size - HEADER_BYTES; next++) {
             var type = type(next);
             if ((type == FULL || type == FIRST) && isRecord(next)) {
                 return true;
@@ -148,23 +160,20 @@ final class UnfinishedWrite {
 
     /// Whether the file ends within the record at `offset`. If the record is intact except for its
     /// length, the length is corrupt.
-    private boolean endsWithin(long offset) {
+    private boolean endsWithin(long offset) throws IOException {
         var bytes = bytesLeft(offset) - HEADER_BYTES;
-        var isLast = offset + bytesLeft(offset) == content.byteSize();
+        var isLast = offset + bytesLeft(offset) == size;
         return isLast && (bytes < 0 || (length(offset) > bytes && !isIntact(offset, bytes)));
     }
 
-    private boolean hasEmptySector(long from) {
-        for (var start = from; start < content.byteSize(); ) {
-            var end = Math.min(start - start % SECTOR_BYTES + SECTOR_BYTES, content.byteSize());
-            var sector = content.asSlice(start, end - start);
-            if (sector.mismatch(ZEROS.asSlice(0, end - start)) < 0) {
+    private boolean hasEmptySector(long from) throws IOException {
+        for (var start = from; start < size; ) {
+            var end = Math.min(start - start % SECTOR_BYTES + SECTOR_BYTES, size);
+            if (bytes(start, end - start).equals(ZEROS.slice(0, (int) (end - start)))) {
                 return true;
             }
             start = end;
         }
         return false;
     }
-
-    private static final MemorySegment ZEROS = MemorySegment.ofArray(new byte[SECTOR_BYTES]);
 }

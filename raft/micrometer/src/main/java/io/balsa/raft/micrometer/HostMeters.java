@@ -84,13 +84,15 @@ public final class HostMeters implements MeterBinder {
             FunctionCounter.builder(
                             RaftMeters.name("raft.host.", counter),
                             host,
-                            _ -> sample(clock).counters().of(counter))
+                            unused -> sample(clock).counters().of(counter))
                     .description(counter.what())
                     .tags(tags)
                     .register(registry);
         }
         FunctionCounter.builder(
-                        "raft.host.rejections", host, _ -> rejections(sample(clock).counters()))
+                        "raft.host.rejections",
+                        host,
+                        unused -> rejections(sample(clock).counters()))
                 .description("Requests rejected because of a limit")
                 .tags(tags)
                 .register(registry);

@@ -43,7 +43,7 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
                             "raft.follower.counts",
                             "1 if the follower counts toward the quorum, otherwise 0",
                             null,
-                            (_, follower) -> follower.progress().counts() ? 1 : 0),
+                            (unused, follower) -> follower.progress().counts() ? 1 : 0),
                     new FollowerValue(
                             "raft.follower.lag",
                             "Entries that the follower is behind",
@@ -53,18 +53,19 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
                             "raft.follower.in.flight",
                             "Size of the entries in flight to the follower",
                             BaseUnits.BYTES,
-                            (_, follower) -> follower.progress().inFlightBytes()),
+                            (unused, follower) -> follower.progress().inFlightBytes()),
                     new FollowerValue(
                             "raft.follower.snapshot.arrived",
                             "Bytes of the current snapshot transfer that the follower has"
                                     + " received",
                             BaseUnits.BYTES,
-                            (_, follower) -> ofSnapshot(follower, SnapshotTransfer::arrivedBytes)),
+                            (unused, follower) ->
+                                    ofSnapshot(follower, SnapshotTransfer::arrivedBytes)),
                     new FollowerValue(
                             "raft.follower.snapshot.size",
                             "Size of the snapshot being sent to the follower",
                             BaseUnits.BYTES,
-                            (_, follower) -> ofSnapshot(follower, SnapshotTransfer::bytes)));
+                            (unused, follower) -> ofSnapshot(follower, SnapshotTransfer::bytes)));
 
     private final Node<?> node;
     private final Tags tags;

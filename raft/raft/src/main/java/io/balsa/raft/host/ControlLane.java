@@ -100,7 +100,7 @@ final class ControlLane {
     }
 
     private <T> void begin(GroupId group, Step<T> operation, CompletableFuture<T> result) {
-        var _ =
+        var unused =
                 attempt(operation)
                         .whenComplete((value, failure) -> {
                             execute(() -> beginNext(group));
@@ -129,7 +129,7 @@ final class ControlLane {
 
     /// Continues an operation on this lane once `previous` has succeeded.
     <T> CompletableFuture<T> after(CompletableFuture<?> previous, Step<T> step) {
-        return previous.thenComposeAsync(_ -> attempt(step), this::execute);
+        return previous.thenComposeAsync(unused -> attempt(step), this::execute);
     }
 
     /// Runs a step now, and returns what it throws as a failed future.

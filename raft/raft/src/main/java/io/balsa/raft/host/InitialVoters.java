@@ -40,9 +40,9 @@ final class InitialVoters {
     long digestFor(PeerMessage message) {
         var lastIndex =
                 switch (message) {
-                    case PeerMessage.Protocol(Message.RequestPreVote request, _) ->
+                    case PeerMessage.Protocol(Message.RequestPreVote request, var unused) ->
                             request.lastEntry().index();
-                    case PeerMessage.Protocol(Message.RequestVote request, _) ->
+                    case PeerMessage.Protocol(Message.RequestVote request, var unused) ->
                             request.lastEntry().index();
                     default -> 0L;
                 };

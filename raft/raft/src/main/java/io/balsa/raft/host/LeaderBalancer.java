@@ -200,7 +200,7 @@ final class LeaderBalancer {
                 if (target != null && replica.beginTransfer(now, 2 * timing.electionMaxNanos())) {
                     transfers++;
                     added.merge(ReplicaIds.hostOf(target), 1, Integer::sum);
-                    var _ = replica.node().membership().transferLeadership(target);
+                    var unused = replica.node().membership().transferLeadership(target);
                 }
             }
         }

@@ -56,7 +56,7 @@ public record MemberAddresses(SortedMap<MemberId, PeerAddress> addresses) {
                 .forEach((id, text) -> {
                     try {
                         addresses.put(id, PeerAddress.parse(text));
-                    } catch (IllegalArgumentException _) {
+                    } catch (IllegalArgumentException ignored) {
                         // It is an address for another transport.
                     }
                 });

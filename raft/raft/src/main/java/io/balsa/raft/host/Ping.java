@@ -44,7 +44,7 @@ record Ping(long incarnation, int leaders, int priority, String address) {
             bytes.get(text);
             return new Ping(
                     incarnation, leaders, priority, new String(text, StandardCharsets.UTF_8));
-        } catch (BufferUnderflowException _) {
+        } catch (BufferUnderflowException e) {
             return null;
         }
     }

@@ -82,7 +82,7 @@ final class Replica<R> implements Hosting.Owner {
         node = Node.start(setup, applied);
         var membership = node().state().effective();
         if (membership.index() == 1) {
-            var _ = initialVoters.accept(membership.membership().voters());
+            var unused = initialVoters.accept(membership.membership().voters());
         }
     }
 

@@ -49,7 +49,7 @@ record ReplicaMove(
                         return completedFuture(null);
                     }
                     return attempts > 1 && isTransient(failure.getCause())
-                            ? afterPause().thenCompose(_ -> run(attempts - 1))
+                            ? afterPause().thenCompose(unused -> run(attempts - 1))
                             : failedFuture(failure);
                 });
     }
@@ -57,8 +57,8 @@ record ReplicaMove(
     /// Uses the member's timer, which also ends when it stops.
     private CompletableFuture<RaftState> afterPause() {
         return node.await()
-                .onLoop("the next attempt", _ -> false, pause)
-                .exceptionally(_ -> node.state());
+                .onLoop("the next attempt", unused -> false, pause)
+                .exceptionally(unused -> node.state());
     }
 
     private static boolean isTransient(@Nullable Throwable failure) {
@@ -75,7 +75,7 @@ record ReplicaMove(
     /// on that membership, so a host gets a new id only if its earlier ones are retired.
     private CompletableFuture<Void> attempt() {
         return node.read(Consistency.LINEARIZABLE, () -> true)
-                .thenCompose(_ -> change(node.state().committed()));
+                .thenCompose(unused -> change(node.state().committed()));
     }
 
     private CompletableFuture<Void> change(MembershipEntry current) {
@@ -128,8 +128,8 @@ record ReplicaMove(
                                 .formatted(to));
         return node.membership()
                 .change(new MembershipChange.RemoveLearners(new TreeSet<>(Set.of(learner))))
-                .exceptionally(_ -> node.state().committed())
-                .thenCompose(_ -> failedFuture(unresponsive));
+                .exceptionally(unused -> node.state().committed())
+                .thenCompose(unused -> failedFuture(unresponsive));
     }
 
     /// The id that the host has in the group, or would get.

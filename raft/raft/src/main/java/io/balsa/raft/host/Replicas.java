@@ -198,10 +198,10 @@ final class Replicas<R> {
 
     /// A leader calls a member that was added; a candidate calls the voters of a new group.
     static boolean createsReplica(PeerMessage sent) {
-        return sent instanceof PeerMessage.Protocol(var message, _)
-                && (message instanceof Message.AppendEntries
-                        || message instanceof Message.Heartbeat
-                        || message instanceof Message.RequestPreVote);
+        return sent instanceof PeerMessage.Protocol protocol
+                && (protocol.message() instanceof Message.AppendEntries
+                        || protocol.message() instanceof Message.Heartbeat
+                        || protocol.message() instanceof Message.RequestPreVote);
     }
 
     private boolean isDemand(PeerMessage.Routed routed) {
@@ -277,9 +277,9 @@ final class Replicas<R> {
     }
 
     private void inBackground(GroupId group, String what, ControlLane.Step<Void> operation) {
-        var _ =
+        var unused =
                 control.submit(group, operation)
-                        .whenComplete((_, failure) -> {
+                        .whenComplete((ignored, failure) -> {
                             if (failure != null && !(failure instanceof RaftException.Stopped)) {
                                 LOG.error(
                                         "group {}: cannot {}: {}",
@@ -310,7 +310,7 @@ final class Replicas<R> {
                         ? finishDeletion(group)
                         : erase(group, ReplicaIds.previous(routed.to()));
         return control.after(cleared, () -> startAndDeliver(routed))
-                .whenComplete((_, _) -> demanded.remove(group));
+                .whenComplete((unused, ignored) -> demanded.remove(group));
     }
 
     private CompletableFuture<Void> startAndDeliver(PeerMessage.Routed routed) throws IOException {
@@ -473,7 +473,7 @@ final class Replicas<R> {
         }
         var timeout = Duration.ofNanos(setup.groups().timing().electionMaxNanos());
         return control.after(
-                replica.node().shutdown(timeout).exceptionally(_ -> null),
+                replica.node().shutdown(timeout).exceptionally(unused -> null),
                 () -> {
                     onStopped(replica);
                     return replica.node().released().isDone()

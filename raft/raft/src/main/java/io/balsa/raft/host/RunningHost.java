@@ -252,11 +252,11 @@ public final class RunningHost<R> implements RaftHost<R> {
         if (permit.tryAcquire()) {
             granted.complete(null);
         }
-        var created = granted.thenCompose(_ -> creation.get());
+        var created = granted.thenCompose(unused -> creation.get());
         var timeout = Duration.ofNanos(setup.groups().timing().electionMinNanos());
-        var _ =
+        var unused =
                 created.thenCompose(node -> node.await().leader(timeout))
-                        .whenComplete((_, _) -> permit.release());
+                        .whenComplete((result, thrown) -> permit.release());
         return created;
     }
 
@@ -280,7 +280,7 @@ public final class RunningHost<R> implements RaftHost<R> {
         }
         return node.membership()
                 .bootstrap(first)
-                .thenApply(_ -> node)
+                .thenApply(unused -> node)
                 .exceptionallyCompose(failure ->
                         failure.getCause() instanceof RaftException.ChangeRejected rejected
                                         && rejected.reason() instanceof ChangeRejection.GroupExists

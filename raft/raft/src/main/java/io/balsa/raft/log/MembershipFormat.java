@@ -103,7 +103,7 @@ public final class MembershipFormat {
                 throw rejected(bytes.remaining() + " trailing bytes");
             }
             return membership;
-        } catch (BufferUnderflowException _) {
+        } catch (BufferUnderflowException e) {
             throw rejected("truncated after " + payload.remaining() + " bytes");
         }
     }
@@ -161,7 +161,7 @@ public final class MembershipFormat {
         bytes.position(bytes.position() + length);
         try {
             return UTF_8.newDecoder().decode(encoded).toString();
-        } catch (CharacterCodingException _) {
+        } catch (CharacterCodingException e) {
             throw rejected("an address is not UTF-8");
         }
     }

@@ -215,15 +215,15 @@ public final class Node<R> implements RaftMember<R> {
                         "this member to step down",
                         state -> !(state.role() instanceof Role.Leader),
                         timeout);
-        var _ =
+        var unused =
                 membership
                         .transferLeadershipIfLeader()
-                        .whenComplete((_, rejection) -> {
+                        .whenComplete((result, rejection) -> {
                             if (rejection != null && !isTransferInProgress(rejection)) {
                                 steppedDown.completeExceptionally(rejection);
                             }
                         });
-        var _ = steppedDown.whenComplete((_, _) -> stop());
+        var ignored = steppedDown.whenComplete((result, thrown) -> stop());
         return termination();
     }
 

@@ -181,7 +181,7 @@ public final class NodeAwait implements Await {
             future.completeExceptionally(limit.exceeded());
             return future;
         }
-        var _ = future.whenComplete((_, _) -> waiting.remove(1, 0));
+        var unused = future.whenComplete((result, thrown) -> waiting.remove(1, 0));
         runningMember.awaitState(what, condition, timeoutNanos, future);
         return future;
     }

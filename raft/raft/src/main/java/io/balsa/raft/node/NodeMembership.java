@@ -47,7 +47,7 @@ public final class NodeMembership implements GroupMembership {
         if (limit != null) {
             begun.completeExceptionally(limit.exceeded());
         }
-        return begun.thenCompose(_ ->
+        return begun.thenCompose(unused ->
                 await.onLoop(
                         "the initial membership to be durable",
                         state -> state.log().durableIndex() > 0,
@@ -121,14 +121,14 @@ public final class NodeMembership implements GroupMembership {
     private CompletableFuture<RaftState> awaitViaLeader(
             GroupChange.CatchUp what, CatchUpWait wait, Duration timeout) {
         var future = request(what, true);
-        var _ =
-                await.onLoop(wait.toString(), _ -> future.isDone(), timeout)
-                        .whenComplete((_, late) -> {
+        var unused =
+                await.onLoop(wait.toString(), ignored -> future.isDone(), timeout)
+                        .whenComplete((ignored, late) -> {
                             if (late != null) {
                                 future.completeExceptionally(late);
                             }
                         });
-        return future.thenApply(_ -> runningMember.state());
+        return future.thenApply(ignored -> runningMember.state());
     }
 
     @Override
@@ -153,8 +153,8 @@ public final class NodeMembership implements GroupMembership {
     /// Propagates a failure without wrapping it in a `CompletionException`.
     private static CompletableFuture<Void> done(CompletableFuture<MembershipEntry> change) {
         var future = new CompletableFuture<Void>();
-        var _ =
-                change.whenComplete((_, failure) -> {
+        var unused =
+                change.whenComplete((ignored, failure) -> {
                     if (failure == null) {
                         future.complete(null);
                     } else {

@@ -27,9 +27,9 @@ public sealed interface PeerMessage {
     /// The approximate memory of its entries and commands.
     default long bytes() {
         return switch (this) {
-            case Protocol(_, var entries) -> {
-                var sum = NodeLimits.ENTRY_BYTES * entries.size();
-                for (var entry : entries) {
+            case Protocol protocol -> {
+                var sum = NodeLimits.ENTRY_BYTES * protocol.entries().size();
+                for (var entry : protocol.entries()) {
                     sum += entry.payloadBytes();
                 }
                 yield sum;
@@ -39,18 +39,17 @@ public sealed interface PeerMessage {
             case Block block -> block.content == null ? 0 : block.content.remaining();
             case Application message -> message.content.remaining();
             case Routed routed -> routed.message.bytes();
-            case ProposalAccepted _,
-                    ProposalRejected _,
-                    ChangeRequest _,
-                    ChangeResponse _,
-                    SnapshotProbe _,
-                    SnapshotOffer _,
-                    SnapshotAck _,
-                    BlockRequest _,
-                    SnapshotRequest _,
-                    Activity _,
-                    AppliedDigest _ ->
-                    0;
+            case ProposalAccepted unused -> 0;
+            case ProposalRejected unused -> 0;
+            case ChangeRequest unused -> 0;
+            case ChangeResponse unused -> 0;
+            case SnapshotProbe unused -> 0;
+            case SnapshotOffer unused -> 0;
+            case SnapshotAck unused -> 0;
+            case BlockRequest unused -> 0;
+            case SnapshotRequest unused -> 0;
+            case Activity unused -> 0;
+            case AppliedDigest unused -> 0;
         };
     }
 

@@ -34,9 +34,9 @@ final class ReadBarrier {
         var limit =
                 await.onLoop(
                         "this member to apply what the group has committed",
-                        _ -> future.isDone(),
+                        unused -> future.isDone(),
                         timeout);
-        var _ = limit.whenComplete((_, failure) -> failUnlessDone(failure));
+        var unused = limit.whenComplete((ignored, failure) -> failUnlessDone(failure));
         attempt(deadline);
         return future;
     }
@@ -53,9 +53,9 @@ final class ReadBarrier {
 
     private void attempt(long deadline) {
         var rest = Duration.ofNanos(Math.max(1, deadline - now()));
-        var _ =
+        var unused =
                 await.leader(rest)
-                        .thenCompose(_ -> read.apply(rest))
+                        .thenCompose(ignored -> read.apply(rest))
                         .whenComplete((state, failure) -> {
                             if (failure == null) {
                                 future.complete(state);
@@ -68,9 +68,9 @@ final class ReadBarrier {
     /// Backs off for one heartbeat interval.
     private void retry(long deadline) {
         var pause = Duration.ofNanos(setup.timing().heartbeatNanos());
-        var _ =
-                await.onLoop("the retry delay", _ -> false, pause)
-                        .whenComplete((_, failure) -> {
+        var unused =
+                await.onLoop("the retry delay", ignored -> false, pause)
+                        .whenComplete((ignored, failure) -> {
                             if (failure.getClass() == RaftException.TimedOut.class
                                     && !future.isDone()) {
                                 attempt(deadline);

@@ -30,7 +30,7 @@ public record PeerAddress(String host, int port) {
         try {
             return new URI(null, null, host.replace('_', 'x'), 1, null, null, null).getHost()
                     != null;
-        } catch (URISyntaxException _) {
+        } catch (URISyntaxException e) {
             return false;
         }
     }

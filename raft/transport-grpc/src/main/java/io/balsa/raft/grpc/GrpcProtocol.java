@@ -90,7 +90,9 @@ public final class GrpcProtocol implements TransportProtocol {
 
     private static ServerServiceDefinition service(InboundStreams inboundStreams) {
         return ServerServiceDefinition.builder(ConnectMethod.SERVICE)
-                .addMethod(ConnectMethod.SERVER, (call, _) -> new InboundCall(call, inboundStreams))
+                .addMethod(
+                        ConnectMethod.SERVER,
+                        (call, unused) -> new InboundCall(call, inboundStreams))
                 .build();
     }
 
@@ -111,7 +113,7 @@ public final class GrpcProtocol implements TransportProtocol {
         var builder = NettyChannelBuilder.forAddress(socket);
         var secured =
                 tls == null ? builder.usePlaintext() : builder.sslContext(tls.client().context());
-        return secured.proxyDetector(_ -> null)
+        return secured.proxyDetector(unused -> null)
                 .eventLoopGroup(eventLoop.group())
                 .channelType(family.channelType(), socket.getClass())
                 .overrideAuthority(
@@ -147,7 +149,7 @@ public final class GrpcProtocol implements TransportProtocol {
                 if (!server.awaitTermination(GRACE_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
                     server.shutdownNow().awaitTermination(CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
                 }
-            } catch (InterruptedException _) {
+            } catch (InterruptedException e) {
                 server.shutdownNow();
                 Thread.currentThread().interrupt();
             }

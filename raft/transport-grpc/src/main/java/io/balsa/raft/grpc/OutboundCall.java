@@ -91,7 +91,7 @@ final class OutboundCall extends ClientCall.Listener<byte[]> implements Outbound
         }
         try {
             loop.execute(task);
-        } catch (RejectedExecutionException _) {
+        } catch (RejectedExecutionException ignored) {
             // The transport was closed.
         }
     }

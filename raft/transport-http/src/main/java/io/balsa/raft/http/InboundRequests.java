@@ -235,6 +235,6 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
     /// The other side reset the connection, or it timed out.
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        var _ = channel.close();
+        var unused = channel.close();
     }
 }

@@ -24,7 +24,7 @@ final class BookSide {
     }
 
     void add(Order order) {
-        levels.computeIfAbsent(order.price(), _ -> new LinkedHashMap<>())
+        levels.computeIfAbsent(order.price(), unused -> new LinkedHashMap<>())
                 .put(order.sequence(), order);
     }
 
@@ -36,7 +36,7 @@ final class BookSide {
     void remove(Order order) {
         levels.computeIfPresent(
                 order.price(),
-                (_, level) -> {
+                (unused, level) -> {
                     level.remove(order.sequence());
                     return level.isEmpty() ? null : level;
                 });

@@ -71,8 +71,9 @@ public final class Api {
     private Response write(Request request)
             throws BadRequest, ExecutionException, InterruptedException {
         var command = JsonRequests.command(JsonRequests.json(request.body()));
-        if (command instanceof Command.Set(var key, _) && isBookKey(key)) {
-            throw new BadRequest("the key %s reads the book and cannot be set".formatted(key));
+        if (command instanceof Command.Set set && isBookKey(set.key())) {
+            throw new BadRequest(
+                    "the key %s reads the book and cannot be set".formatted(set.key()));
         }
         var applied = engine.node().propose(CommandFormat.encode(command)).get();
         return JsonResponses.outcome(applied.id(), applied.result());

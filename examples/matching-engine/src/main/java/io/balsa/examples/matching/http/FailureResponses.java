@@ -20,11 +20,12 @@ final class FailureResponses {
 
     private static int status(RaftException failure) {
         return switch (failure) {
-            case RaftException.Overloaded _ -> 429;
-            case RaftException.DiskFull _ -> 507;
-            case RaftException.TooLarge _ -> 413;
-            case RaftException.OutcomeUnknown _, RaftException.TimedOut _ -> 504;
-            case RaftException.ChangeRejected _ -> 409;
+            case RaftException.Overloaded unused -> 429;
+            case RaftException.DiskFull unused -> 507;
+            case RaftException.TooLarge unused -> 413;
+            case RaftException.OutcomeUnknown unused -> 504;
+            case RaftException.TimedOut unused -> 504;
+            case RaftException.ChangeRejected unused -> 409;
             default -> 503;
         };
     }

@@ -54,9 +54,10 @@ final class MemberMetrics {
             return "Learner";
         }
         return switch (state.role()) {
-            case Role.Follower _ -> "Follower";
-            case Role.PreCandidate _, Role.Candidate _ -> "Candidate";
-            case Role.Leader _ -> "Leader";
+            case Role.Follower unused -> "Follower";
+            case Role.PreCandidate unused -> "Candidate";
+            case Role.Candidate unused -> "Candidate";
+            case Role.Leader unused -> "Leader";
         };
     }
 

@@ -33,8 +33,8 @@ final class MembershipRoutes {
         var self = node.state().member();
         var first =
                 Membership.ofVoters(new TreeMap<>(Map.of(self, engine.raftAddress().toString())));
-        var _ = node.membership().bootstrap(first).get();
-        var _ = node.await().leader(TIMEOUT).get();
+        var unused = node.membership().bootstrap(first).get();
+        var ignored = node.await().leader(TIMEOUT).get();
         return JsonResponses.ok(JsonResponses.nothing());
     }
 
@@ -49,7 +49,7 @@ final class MembershipRoutes {
                         : address(JsonRequests.required(body, "addr"), 0);
         var membership = engine.node().membership();
         var entry = membership.addLearner(id, address.toString(), false).get();
-        var _ = membership.awaitCaughtUp(id, LAG_ENTRIES_MAX, TIMEOUT).get();
+        var unused = membership.awaitCaughtUp(id, LAG_ENTRIES_MAX, TIMEOUT).get();
         return JsonResponses.changed(entry.id(), entry.membership());
     }
 

@@ -169,7 +169,7 @@ public final class DataDirectory implements AutoCloseable {
     ///
     /// @throws IOException when it is in use
     public static void discard(Path root, List<String> names) throws IOException {
-        try (var _ = lock(root)) {
+        try (var unused = lock(root)) {
             if (exists(root)) {
                 FileDisk.rename(root.resolve(FORMAT), root.resolve(DISCARDED));
             }
@@ -245,7 +245,7 @@ public final class DataDirectory implements AutoCloseable {
         if (!isUnfinished(root)) {
             return;
         }
-        try (var _ = lock(root)) {
+        try (var unused = lock(root)) {
             if (isUnfinished(root)) {
                 for (var file : content(root)) {
                     if (!file.endsWith(UNFINISHED)) {
@@ -302,7 +302,7 @@ public final class DataDirectory implements AutoCloseable {
     private static @Nullable FileLock tryLock(FileChannel file) throws IOException {
         try {
             return file.tryLock();
-        } catch (OverlappingFileLockException _) {
+        } catch (OverlappingFileLockException e) {
             return null; // By this process.
         }
     }
@@ -466,7 +466,7 @@ public final class DataDirectory implements AutoCloseable {
                     var group = Long.parseLong(value(lines, 4, "group"));
                     return new Identity(version, cluster, member, group);
                 }
-            } catch (IllegalArgumentException _) {
+            } catch (IllegalArgumentException ignored) {
                 // As below.
             }
             throw new CorruptLogException(

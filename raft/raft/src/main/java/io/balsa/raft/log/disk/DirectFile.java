@@ -83,7 +83,7 @@ final class DirectFile implements DiskFile {
                 return channel;
             }
             channel.close();
-        } catch (UnsupportedOperationException | FileSystemException _) {
+        } catch (UnsupportedOperationException | FileSystemException ignored) {
             // Any other problem with the file surfaces when it is opened normally.
         }
         return null;
@@ -92,7 +92,7 @@ final class DirectFile implements DiskFile {
     private static boolean hasBlocksThatFitPages(Path path) {
         try {
             return PAGE_BYTES % Files.getFileStore(path).getBlockSize() == 0;
-        } catch (IOException _) {
+        } catch (IOException e) {
             // In a chroot, the JVM cannot identify the file system.
             return false;
         }
@@ -108,7 +108,7 @@ final class DirectFile implements DiskFile {
                     return known;
                 }
             }
-        } catch (ClassNotFoundException _) {
+        } catch (ClassNotFoundException ignored) {
             // The JDK does not have it.
         }
         return null;

@@ -28,7 +28,7 @@ public final class MemoryDisk implements Disk {
 
     @Override
     public synchronized GrowingFile grow(String name) {
-        return new OpenFile(name, files.computeIfAbsent(name, _ -> new Content()));
+        return new OpenFile(name, files.computeIfAbsent(name, unused -> new Content()));
     }
 
     @Override

@@ -67,7 +67,7 @@ final class PreallocatedFile {
             try {
                 fillWithZeros(path, bytes, this::rest);
                 isWhole.complete(true);
-            } catch (IOException | RuntimeException _) {
+            } catch (IOException | RuntimeException e) {
                 isWhole.complete(false);
             }
         }
@@ -81,7 +81,7 @@ final class PreallocatedFile {
 
     /// Fills a new file at once.
     static void fillWithZeros(Path path, long bytes) throws IOException {
-        fillWithZeros(path, bytes, _ -> {});
+        fillWithZeros(path, bytes, unused -> {});
     }
 
     /// Fills a new file chunk by chunk. One large write would delay all others.

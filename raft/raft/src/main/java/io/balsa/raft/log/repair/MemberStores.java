@@ -85,7 +85,7 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
         SnapshotMetadata snapshot;
         try (var opened = DiskSnapshots.open(snapshots)) {
             snapshot = opened.latest();
-        } catch (CorruptSnapshotException _) {
+        } catch (CorruptSnapshotException e) {
             snapshot = null;
         }
         if (!log.exists()) {
@@ -97,7 +97,7 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
                     membership(entries.memberships(), snapshot),
                     entries.lastEntry(),
                     entries.previous().index() == 0 && entries.lastIndex() > 0);
-        } catch (CorruptLogException _) {
+        } catch (CorruptLogException e) {
             var intact = log.intactMemberships();
             return new Remains(
                     intact == null ? Membership.NONE : membership(intact, snapshot),
@@ -112,7 +112,7 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
                 var latest = store.open()) {
             return latest != null
                     && latest.stream().transferTo(OutputStream.nullOutputStream()) >= 0;
-        } catch (CorruptSnapshotException _) {
+        } catch (CorruptSnapshotException e) {
             return false;
         }
     }

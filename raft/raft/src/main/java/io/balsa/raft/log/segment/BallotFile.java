@@ -63,7 +63,7 @@ final class BallotFile implements AutoCloseable {
         try (var file = TwoCopyFile.open(disk, LOST_DESCRIPTOR)) {
             var content = file.content();
             return new EntryId(content.getLong(), content.getLong());
-        } catch (CorruptLogException _) {
+        } catch (CorruptLogException e) {
             return Ballot.UNKNOWN;
         }
     }
@@ -81,7 +81,7 @@ final class BallotFile implements AutoCloseable {
                 }
                 file.write(file.current.withCorruption(last));
                 return;
-            } catch (CorruptLogException _) {
+            } catch (CorruptLogException ignored) {
                 // It is recreated below.
             }
         }

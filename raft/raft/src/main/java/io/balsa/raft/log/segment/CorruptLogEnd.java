@@ -34,7 +34,7 @@ final class CorruptLogEnd {
                     if (entry != null) {
                         return entry;
                     }
-                } catch (CorruptLogException _) {
+                } catch (CorruptLogException e) {
                     return Ballot.UNKNOWN;
                 }
                 isLast = false;

@@ -50,7 +50,7 @@ public final class IntactEntries {
             visitor.onFile(name);
             try (var file = disk.open(name)) {
                 entries.scan(file);
-            } catch (CorruptLogException _) {
+            } catch (CorruptLogException e) {
                 entries.sealed = null;
                 visitor.onGap();
             }
@@ -90,7 +90,7 @@ public final class IntactEntries {
         while (true) {
             try {
                 return scan.next();
-            } catch (CorruptLogException _) {
+            } catch (CorruptLogException e) {
                 visitor.onGap();
                 if (scan.skipCorruption() == null) {
                     return null;

@@ -47,7 +47,7 @@ public final class LogRewrite implements Closeable {
         try (var ballots = BallotFile.open(disk)) {
             ballots.repair();
             return !Ballot.UNKNOWN.equals(ballots.ballot().lost());
-        } catch (CorruptLogException _) {
+        } catch (CorruptLogException e) {
             return false;
         }
     }
@@ -63,7 +63,7 @@ public final class LogRewrite implements Closeable {
             if (smallest > segment.freeBytes()) {
                 var full = segment;
                 segment = create(full.next(last, segmentBytes, smallest));
-                try (var _ = full.file()) {
+                try (var unused = full.file()) {
                     full.seal();
                 }
             }

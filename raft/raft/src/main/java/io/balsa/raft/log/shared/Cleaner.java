@@ -61,7 +61,7 @@ final class Cleaner {
         lastChange = journal.lastSequence();
         try {
             createReserve();
-        } catch (DiskFullException _) {
+        } catch (DiskFullException e) {
             isDiskFull = true;
         }
     }
@@ -127,7 +127,7 @@ final class Cleaner {
             records = journal.records(next, through, Math.max(STEP_BYTES_MIN, 4 * writtenBytes));
         } catch (CorruptLogException corruption) {
             throw corruption;
-        } catch (IOException _) {
+        } catch (IOException e) {
             return false; // The next flush repeats the read.
         }
         check(!records.isEmpty(), "only the cleaner deletes records");
@@ -136,7 +136,7 @@ final class Cleaner {
             if (next + records.size() > through) {
                 endPass();
             }
-        } catch (DiskFullException _) {
+        } catch (DiskFullException e) {
             return false; // Others have taken the space. The next flush tries again.
         }
         next += records.size();
@@ -166,7 +166,7 @@ final class Cleaner {
                 if (!index.isIn(entry.id().index(), next + i)) {
                     continue;
                 }
-                var run = runs.computeIfAbsent(group, _ -> new ArrayList<>());
+                var run = runs.computeIfAbsent(group, unused -> new ArrayList<>());
                 if (!run.isEmpty() && run.getLast().id().index() + 1 != entry.id().index()) {
                     addRecords(group, List.copyOf(run), moved);
                     run.clear();

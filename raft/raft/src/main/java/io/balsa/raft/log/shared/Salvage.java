@@ -68,7 +68,7 @@ final class Salvage implements IntactEntries.Visitor {
                 states.put(record.group(), record.state());
                 afterLastGap.add(record.group());
             }
-        } catch (CorruptLogException _) {
+        } catch (CorruptLogException e) {
             onGap();
         }
     }

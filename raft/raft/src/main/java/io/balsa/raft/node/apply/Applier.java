@@ -154,7 +154,7 @@ public final class Applier<R> {
     private final CommandsInDoubt<R> inDoubt;
     private final ReadsAwaitingApply reads = new ReadsAwaitingApply();
     private volatile long completedIndex;
-    private Consumer<PeerMessage.AppliedDigest> onSpan = _ -> {};
+    private Consumer<PeerMessage.AppliedDigest> onSpan = unused -> {};
     private volatile Runnable onRun = () -> {};
     private volatile Runnable fetchSnapshot = () -> {};
     private final Consumer<List<PendingRequest.Read<?>>> readRunner = this::runReads;
@@ -376,8 +376,8 @@ public final class Applier<R> {
     }
 
     private static void expireReads(@Nullable Work<?> work, long now) {
-        if (work instanceof Work.Read<?>(_, var queries)) {
-            PendingRequest.Read.expireDue(queries, now);
+        if (work instanceof Work.Read<?> read) {
+            PendingRequest.Read.expireDue(read.queries(), now);
         }
     }
 
@@ -773,8 +773,8 @@ public final class Applier<R> {
         inDoubt.drain(callers::add);
         for (var work : rest) {
             switch (work) {
-                case Work.Expect<R>(_, var late) -> callers.addAll(late);
-                case Work.Resolve<R>(_, _, var late) -> callers.addAll(late);
+                case Work.Expect<R> expect -> callers.addAll(expect.callers());
+                case Work.Resolve<R> resolve -> callers.addAll(resolve.callers());
 
                 case Work.Read<R>(var index, var queries) -> reads.add(index, queries);
                 default -> {}

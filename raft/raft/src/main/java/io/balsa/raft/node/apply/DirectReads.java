@@ -56,7 +56,7 @@ final class DirectReads {
         try {
             reader.execute(batch);
             return true;
-        } catch (RejectedExecutionException _) {
+        } catch (RejectedExecutionException e) {
             open.remove(batch);
             return false;
         }

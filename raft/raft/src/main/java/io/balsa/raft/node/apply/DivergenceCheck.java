@@ -83,7 +83,7 @@ public final class DivergenceCheck {
 
     /// Queues a digest for [#run] to compare. Called on transport threads.
     public void receive(MemberId from, AppliedDigest digest) {
-        var _ = arrived.offer(new Arrived(from, digest));
+        var unused = arrived.offer(new Arrived(from, digest));
     }
 
     /// The members that disagree with this one. Can be called on any thread.

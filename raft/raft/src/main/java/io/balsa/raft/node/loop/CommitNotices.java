@@ -56,15 +56,16 @@ final class CommitNotices implements PeerTransport.Link {
     @Override
     public void send(MemberId to, PeerMessage message) {
         switch (message) {
-            case PeerMessage.Protocol(CommitNotice notice, _) when !isAwaited(to, notice) -> {
+            case PeerMessage.Protocol(CommitNotice notice, var unused)
+                    when !isAwaited(to, notice) -> {
                 held.put(to, notice);
                 hasNotice = true;
                 return;
             }
-            case PeerMessage.Protocol(AppendEntries append, _) -> onAppend(to, append);
-            case PeerMessage.Protocol(ReadIndex _, _) -> flush(to);
-            case PeerMessage.ProposalAccepted(_, var first) -> awaited.put(to, first.index());
-            case PeerMessage.Quiesce _ -> held.remove(to); // It implies the commit index.
+            case PeerMessage.Protocol(AppendEntries append, var unused) -> onAppend(to, append);
+            case PeerMessage.Protocol(ReadIndex ignored, var unused) -> flush(to);
+            case PeerMessage.ProposalAccepted accepted -> awaited.put(to, accepted.first().index());
+            case PeerMessage.Quiesce unused -> held.remove(to); // It implies the commit index.
             default -> {}
         }
         link.send(to, message);

@@ -420,7 +420,13 @@ final class EventLoop<R> {
     /// Whether the member has deferred or dropped `item`.
     private boolean isHeldBack(Inbox.Item<R> item) {
         if (item instanceof Inbox.Item.ChangeGroup
-                || item instanceof Inbox.Item.Receive<R>(_, PeerMessage.ChangeRequest _, _, _)) {
+                || item
+                        instanceof
+                        Inbox.Item.Receive<R>(
+                                var unused,
+                                PeerMessage.ChangeRequest ignored,
+                                var unusedBytes,
+                                var unusedIsCharged)) {
             return timers.defersChange(now) && deferred.add(item);
         }
         // More entries would only queue for the disk, or stay in the log. The leader resends them.
@@ -451,7 +457,7 @@ final class EventLoop<R> {
                 timeouts.add(query);
             }
             case Inbox.Item.ExpireLater<R>(var request) -> timeouts.add(request);
-            case Inbox.Item.Receive<R>(var from, var message, _, _) -> receive(from, message);
+            case Inbox.Item.Receive<R> received -> receive(received.from(), received.message());
             case Inbox.Item.Unreachable<R>(var member) -> {
                 proposals.onUnreachable(member, now);
                 step(new Event.Unreachable(member));
@@ -463,7 +469,7 @@ final class EventLoop<R> {
             case Inbox.Item.TrustDecision<R> decision -> changes.decideTrust(decision, this::step);
             case Inbox.Item.OperatorEvent<R>(var request) -> step(request.take());
             case Inbox.Item.LaneEvent<R>(var event) -> onLaneEvent(event);
-            case Inbox.Item.Start<R> _ -> start();
+            case Inbox.Item.Start<R> unused -> start();
         }
     }
 
@@ -525,9 +531,11 @@ final class EventLoop<R> {
                     forwardedChanges.onRequest(from, request, this::step);
             case PeerMessage.ChangeResponse response ->
                     forwardedChanges.onResponse(from, response, now);
-            case PeerMessage.Transfer _, PeerMessage.AppliedDigest _ -> {} // Routed to other lanes.
+            case PeerMessage.Transfer unused -> {}
+            case PeerMessage.AppliedDigest unused -> {} // Routed to other lanes.
             case PeerMessage.Activity activity -> timers.receive(from, activity, now, this::step);
-            case PeerMessage.Application _, PeerMessage.Routed _ -> {}
+            case PeerMessage.Application unused -> {}
+            case PeerMessage.Routed unused -> {}
         }
     }
 
@@ -567,7 +575,8 @@ final class EventLoop<R> {
             case Effect.Purge(var through) -> log.purge(through);
             case Effect.SendSnapshot(var to, var term) -> lanes.sendSnapshot(to, term);
             case Effect.CancelSnapshot(var to) -> lanes.cancelSnapshot(to);
-            case Effect.DiscardSnapshot _ -> {} // It holds only committed entries, so it can stay.
+            // It holds only committed entries, so it can stay.
+            case Effect.DiscardSnapshot unused -> {}
             case Effect.ReportRevert revert -> operatorLog.onRevert(revert);
         }
     }

@@ -216,7 +216,7 @@ final class ForwardedChanges {
         if (!received.containsKey(sender)) {
             received.keySet().retainAll(raft.membership().members());
         }
-        var outcomes = received.computeIfAbsent(sender, _ -> new LinkedHashMap<>());
+        var outcomes = received.computeIfAbsent(sender, unused -> new LinkedHashMap<>());
         outcomes.put(change, outcome);
         if (outcomes.size() > REMEMBERED_MAX) {
             outcomes.entrySet().stream()

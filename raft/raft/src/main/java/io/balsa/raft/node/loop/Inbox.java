@@ -186,7 +186,7 @@ public final class Inbox<R> {
     }
 
     private boolean isDeferred(PeerMessage message) {
-        return message instanceof PeerMessage.Protocol(Message.Appended appended, _)
+        return message instanceof PeerMessage.Protocol(Message.Appended appended, var unused)
                 && appended.matched() == deferredIndex;
     }
 
@@ -270,10 +270,10 @@ public final class Inbox<R> {
             if (item == null) {
                 return false;
             }
-            if (item instanceof Item.Receive<R>(_, _, var bytes, var isCharged)) {
-                messages.remove(1, bytes);
-                if (isCharged) {
-                    memory.add(-bytes);
+            if (item instanceof Item.Receive<R> receive) {
+                messages.remove(1, receive.bytes());
+                if (receive.isCharged()) {
+                    memory.add(-receive.bytes());
                 }
             } else if (itemCount(item) > 0) {
                 requests.remove(itemCount(item), bytes(item));
@@ -287,64 +287,60 @@ public final class Inbox<R> {
     private static <R> void fail(Item<R> item, RaftException.Stopped reason) {
         switch (item) {
             case Item.Propose<R>(var pending) -> pending.fail(reason);
-            case Item.ProposeAll<R>(var callers, _, _) ->
-                    callers.forEach(caller -> caller.fail(reason));
-            case Item.TimedProposal<R>(var proposal, _) -> fail(proposal, reason);
-            case Item.Read<R>(var query, _) -> query.fail(reason);
+            case Item.ProposeAll<R> all -> all.callers().forEach(caller -> caller.fail(reason));
+            case Item.TimedProposal<R> timedProposal -> fail(timedProposal.proposal(), reason);
+            case Item.Read<R> read -> read.query().fail(reason);
             case Item.AwaitState<R>(var wait) -> wait.fail(reason);
-            case Item.CreateGroup<R>(_, var begun) -> begun.completeExceptionally(reason);
-            case Item.ChangeGroup<R>(_, _, var future) -> future.completeExceptionally(reason);
-            case Item.TrustDecision<R>(_, var future) -> future.completeExceptionally(reason);
-            case Item.Receive<R> _,
-                    Item.OperatorEvent<R> _,
-                    Item.LaneEvent<R> _,
-                    Item.ExpireLater<R> _,
-                    Item.Unreachable<R> _,
-                    Item.Persisted<R> _,
-                    Item.Start<R> _ -> {}
+            case Item.CreateGroup<R> group -> group.begun().completeExceptionally(reason);
+            case Item.ChangeGroup<R> group -> group.future().completeExceptionally(reason);
+            case Item.TrustDecision<R> decision -> decision.future().completeExceptionally(reason);
+            case Item.Receive<R> unused -> {}
+            case Item.OperatorEvent<R> unused -> {}
+            case Item.LaneEvent<R> unused -> {}
+            case Item.ExpireLater<R> unused -> {}
+            case Item.Unreachable<R> unused -> {}
+            case Item.Persisted<R> unused -> {}
+            case Item.Start<R> unused -> {}
         }
     }
 
     private static int itemCount(Item<?> item) {
         return switch (item) {
-            case Item.Propose<?> _,
-                    Item.Read<?> _,
-                    Item.CreateGroup<?> _,
-                    Item.ChangeGroup<?> _,
-                    Item.TrustDecision<?> _ ->
-                    1;
-            case Item.ProposeAll<?>(var callers, _, _) -> callers.size();
-            case Item.TimedProposal<?>(var proposal, _) -> itemCount(proposal);
-            case Item.Receive<?> _,
-                    Item.ExpireLater<?> _,
-                    Item.Unreachable<?> _,
-                    Item.Persisted<?> _,
-                    Item.OperatorEvent<?> _,
-                    Item.LaneEvent<?> _,
-                    Item.AwaitState<?> _,
-                    Item.Start<?> _ ->
-                    0;
+            case Item.Propose<?> unused -> 1;
+            case Item.Read<?> unused -> 1;
+            case Item.CreateGroup<?> unused -> 1;
+            case Item.ChangeGroup<?> unused -> 1;
+            case Item.TrustDecision<?> unused -> 1;
+            case Item.ProposeAll<?> all -> all.callers().size();
+            case Item.TimedProposal<?> timedProposal -> itemCount(timedProposal.proposal());
+            case Item.Receive<?> unused -> 0;
+            case Item.ExpireLater<?> unused -> 0;
+            case Item.Unreachable<?> unused -> 0;
+            case Item.Persisted<?> unused -> 0;
+            case Item.OperatorEvent<?> unused -> 0;
+            case Item.LaneEvent<?> unused -> 0;
+            case Item.AwaitState<?> unused -> 0;
+            case Item.Start<?> unused -> 0;
         };
     }
 
     private static long bytes(Item<?> request) {
         return switch (request) {
             case Item.Propose<?>(var pending) -> pending.bytes();
-            case Item.ProposeAll<?>(_, var bytes, _) -> bytes;
-            case Item.TimedProposal<?>(var proposal, _) -> bytes(proposal);
-            case Item.Receive<?> _,
-                    Item.Read<?> _,
-                    Item.CreateGroup<?> _,
-                    Item.ChangeGroup<?> _,
-                    Item.TrustDecision<?> _,
-                    Item.OperatorEvent<?> _,
-                    Item.ExpireLater<?> _,
-                    Item.Unreachable<?> _,
-                    Item.Persisted<?> _,
-                    Item.LaneEvent<?> _,
-                    Item.AwaitState<?> _,
-                    Item.Start<?> _ ->
-                    0;
+            case Item.ProposeAll<?> all -> all.bytes();
+            case Item.TimedProposal<?> timedProposal -> bytes(timedProposal.proposal());
+            case Item.Receive<?> unused -> 0;
+            case Item.Read<?> unused -> 0;
+            case Item.CreateGroup<?> unused -> 0;
+            case Item.ChangeGroup<?> unused -> 0;
+            case Item.TrustDecision<?> unused -> 0;
+            case Item.OperatorEvent<?> unused -> 0;
+            case Item.ExpireLater<?> unused -> 0;
+            case Item.Unreachable<?> unused -> 0;
+            case Item.Persisted<?> unused -> 0;
+            case Item.LaneEvent<?> unused -> 0;
+            case Item.AwaitState<?> unused -> 0;
+            case Item.Start<?> unused -> 0;
         };
     }
 }

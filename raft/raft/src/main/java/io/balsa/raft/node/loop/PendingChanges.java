@@ -75,7 +75,7 @@ final class PendingChanges {
             case GroupChange.TransferLeadership(var to) -> new Event.TransferRequested(last, to);
             case GroupChange.AllowRevert(var member, var isAllowed) ->
                     new Event.RevertAllowed(last, member, isAllowed);
-            case GroupChange.CatchUp _ ->
+            case GroupChange.CatchUp unused ->
                     throw new IllegalArgumentException("the core does not handle catch-up waits");
         };
     }

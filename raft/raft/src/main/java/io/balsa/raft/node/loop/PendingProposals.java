@@ -510,7 +510,7 @@ final class PendingProposals<R> {
     /// The connection to `member` failed, so commands that were forwarded to it may be lost.
     void onUnreachable(MemberId member, long now) {
         var timeout = FAILOVER_TIMEOUT_ELECTIONS * setup.timing().electionMaxNanos();
-        forwarded.replaceAll((_, waiting) ->
+        forwarded.replaceAll((unused, waiting) ->
                 waiting.leader().equals(member) ? waiting.broken(now, timeout) : waiting);
     }
 

@@ -181,15 +181,15 @@ final class Quiescence implements Timers {
                 core.accept(new Event.Received(from, commit));
                 requested = request;
             }
-            case PeerMessage.Quiesce _ -> link.send(from, new PeerMessage.Wake());
-            case PeerMessage.Wake _ when isLeader() -> {
+            case PeerMessage.Quiesce unused -> link.send(from, new PeerMessage.Wake());
+            case PeerMessage.Wake unused when isLeader() -> {
                 wake(now);
                 confirmAfter = now;
             }
-            case PeerMessage.Wake _ -> link.send(from, new PeerMessage.Resign());
-            case PeerMessage.Resign _ when isFromLeader ->
+            case PeerMessage.Wake unused -> link.send(from, new PeerMessage.Resign());
+            case PeerMessage.Resign unused when isFromLeader ->
                     core.accept(new Event.Disconnected(from));
-            case PeerMessage.Resign _ -> {}
+            case PeerMessage.Resign unused -> {}
         }
     }
 
@@ -208,7 +208,7 @@ final class Quiescence implements Timers {
                 yield new Event.SwitchesSet(
                         new Switches(switches.elect(), false, switches.promote()));
             }
-            case Event.Received(var from, Message.RequestPreVote _) -> {
+            case Event.Received(var from, Message.RequestPreVote unused) -> {
                 confirmAfter = now;
                 yield isDisruptive(from, now) ? null : event;
             }
@@ -218,21 +218,23 @@ final class Quiescence implements Timers {
 
     /// Whether `event` occurs in an idle group too, or only confirms a commit.
     private boolean isRoutine(Event event) {
-        if (event instanceof Event.Received(_, Message.Appended appended)) {
+        if (event instanceof Event.Received(var unused, Message.Appended appended)) {
             return isLeader() && appended.matched() == raft.commitIndex();
         }
         return event instanceof Event.TimePassed
                 || event instanceof Event.HeartbeatRequested
                 || event instanceof Event.Unreachable
-                || event instanceof Event.Received(_, Message.HeartbeatResponse _);
+                || event
+                        instanceof
+                        Event.Received(var unusedFrom, Message.HeartbeatResponse ignored);
     }
 
     /// The last messages of a group may arrive after it has become quiescent.
     private boolean isNews(Event event) {
         return switch (event) {
-            case Event.Received(_, Message.HeartbeatResponse response) ->
+            case Event.Received(var unused, Message.HeartbeatResponse response) ->
                     response.term() != raft.term() || response.matched() != raft.commitIndex();
-            case Event.Received(_, Message.CommitNotice notice) ->
+            case Event.Received(var unused, Message.CommitNotice notice) ->
                     notice.term() != raft.term() || notice.commit() > raft.commitIndex();
             default -> !(event instanceof Event.Unreachable);
         };

@@ -87,7 +87,7 @@ public final class RequestAdmission<R> {
     public List<CompletableFuture<Applied<R>>> proposeAll(
             List<ByteBuffer> commands, RequestOptions options) {
         var futures = new ArrayList<CompletableFuture<Applied<R>>>(commands.size());
-        commands.forEach(_ -> futures.add(new CompletableFuture<>()));
+        commands.forEach(unused -> futures.add(new CompletableFuture<>()));
         RaftException rejection = tooLarge(commands);
         if (rejection == null && !commands.isEmpty()) {
             var limit = inbox.offer(batchOf(commands, futures, options));

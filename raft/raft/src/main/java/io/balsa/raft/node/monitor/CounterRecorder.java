@@ -49,12 +49,12 @@ public final class CounterRecorder {
         var limit =
                 switch (reason) {
                     case RaftException.Overloaded overloaded -> overloaded.limit();
-                    case RaftException.TooLarge _ -> "requestSize";
-                    case RaftException.DiskFull _ -> "disk";
+                    case RaftException.TooLarge unused -> "requestSize";
+                    case RaftException.DiskFull unused -> "disk";
                     default -> "";
                 };
         if (!limit.isEmpty()) {
-            rejections.computeIfAbsent(limit, _ -> new LongAdder()).add(requests);
+            rejections.computeIfAbsent(limit, unused -> new LongAdder()).add(requests);
         }
     }
 

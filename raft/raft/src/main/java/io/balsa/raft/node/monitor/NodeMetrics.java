@@ -102,13 +102,16 @@ public final class NodeMetrics {
                     persist.then().forEach(this::onSend);
                 }
                 case Effect.Send send -> onSend(send);
-                case Effect.Blank _ -> {
+                case Effect.Blank unused -> {
                     isCandidate = false;
                     counterRecorder.count(RaftCounter.ELECTIONS_WON);
                 }
-                case Effect.Restore _ -> counterRecorder.count(RaftCounter.SNAPSHOTS_INSTALLED);
-                case Effect.SendSnapshot _ -> counterRecorder.count(RaftCounter.SNAPSHOTS_SENT);
-                case Effect.RejectRead _ -> counterRecorder.count(RaftCounter.READ_INDEXES_FAILED);
+                case Effect.Restore unused ->
+                        counterRecorder.count(RaftCounter.SNAPSHOTS_INSTALLED);
+                case Effect.SendSnapshot unused ->
+                        counterRecorder.count(RaftCounter.SNAPSHOTS_SENT);
+                case Effect.RejectRead unused ->
+                        counterRecorder.count(RaftCounter.READ_INDEXES_FAILED);
                 default -> {} // Not counted.
             }
         }
@@ -128,8 +131,9 @@ public final class NodeMetrics {
     }
 
     private void onSend(Effect.Send send) {
-        if (send.message() instanceof Message.Vote(_, var granted, _, _, _)) {
-            counterRecorder.count(granted ? RaftCounter.VOTES_GRANTED : RaftCounter.VOTES_REJECTED);
+        if (send.message() instanceof Message.Vote vote) {
+            counterRecorder.count(
+                    vote.granted() ? RaftCounter.VOTES_GRANTED : RaftCounter.VOTES_REJECTED);
         } else if (send.message() instanceof Message.Heartbeat heartbeat) {
             onHeartbeat(heartbeat);
         }

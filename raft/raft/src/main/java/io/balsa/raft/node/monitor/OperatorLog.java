@@ -89,11 +89,11 @@ public final class OperatorLog {
 
     private void onRole(RaftState before, RaftState after, long now) {
         switch (after.role()) {
-            case Role.Leader _ ->
+            case Role.Leader unused ->
                     log.info("member {} became leader in term {}", self, after.term());
-            case Role.Candidate _ ->
+            case Role.Candidate unused ->
                     log.info("member {} started an election in term {}", self, after.term());
-            case Role.PreCandidate _ ->
+            case Role.PreCandidate unused ->
                     log.debug(
                             "member {} is requesting pre-votes for term {}",
                             self,

@@ -53,7 +53,7 @@ final class UnprovenVoterWarnings {
     }
 
     private void onMissed(MemberId member, FollowerProgress progress, long now) {
-        var since = missedSince.computeIfAbsent(member, _ -> now);
+        var since = missedSince.computeIfAbsent(member, unused -> now);
         if (now - since >= timeoutNanos && warned.add(member)) {
             log.warn(
                     "member {}, the leader: member {} does not count toward the quorum: {}",

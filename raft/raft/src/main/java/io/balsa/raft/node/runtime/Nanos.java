@@ -9,7 +9,7 @@ public final class Nanos {
     public static long of(Duration duration) {
         try {
             return duration.toNanos();
-        } catch (ArithmeticException _) {
+        } catch (ArithmeticException e) {
             return duration.isNegative() ? Long.MIN_VALUE : Long.MAX_VALUE;
         }
     }

@@ -121,7 +121,7 @@ public final class ThreadRuntime implements NodeRuntime {
             while (true) {
                 try {
                     return wait.await(nanos - (System.nanoTime() - begun));
-                } catch (InterruptedException _) {
+                } catch (InterruptedException e) {
                     isInterrupted = true;
                 }
             }

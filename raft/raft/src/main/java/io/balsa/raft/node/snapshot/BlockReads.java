@@ -103,6 +103,6 @@ final class BlockReads {
     }
 
     void failAll(Exception reason) {
-        take(_ -> true).forEach(read -> read.content.completeExceptionally(reason));
+        take(unused -> true).forEach(read -> read.content.completeExceptionally(reason));
     }
 }

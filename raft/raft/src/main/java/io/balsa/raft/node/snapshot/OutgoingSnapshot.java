@@ -82,7 +82,7 @@ final class OutgoingSnapshot implements AutoCloseable {
             LOG.warn("cannot send {}, so other members must: {}", file.name(), e.getMessage());
             add(
                     file,
-                    (_, _) -> {
+                    (unused, ignored) -> {
                         throw e;
                     });
             throw e;
@@ -109,7 +109,7 @@ final class OutgoingSnapshot implements AutoCloseable {
     @Override
     public void close() {
         try (snapshot;
-                var _ = files) {
+                var unused = files) {
             contents.clear();
         } catch (IOException e) {
             LOG.warn("could not close a snapshot: {}", e.getMessage());

@@ -126,14 +126,14 @@ final class ChangeEncoder {
 
     private static Reason reasonOf(ChangeRejection.MemberRelated rejection) {
         return switch (rejection) {
-            case ChangeRejection.UnknownMember _ -> Reason.UNKNOWN_MEMBER;
-            case ChangeRejection.MemberExists _ -> Reason.MEMBER_EXISTS;
-            case ChangeRejection.ReusedId _ -> Reason.REUSED_ID;
-            case ChangeRejection.NotCaughtUp _ -> Reason.NOT_CAUGHT_UP;
-            case ChangeRejection.CancelledByRemoval _ -> Reason.CANCELLED_BY_REMOVAL;
-            case ChangeRejection.NotAnInitialVoter _ -> Reason.NOT_AN_INITIAL_VOTER;
-            case ChangeRejection.NotAVoter _ -> Reason.NOT_A_VOTER;
-            case ChangeRejection.TooFarBehind _ -> Reason.TOO_FAR_BEHIND;
+            case ChangeRejection.UnknownMember unused -> Reason.UNKNOWN_MEMBER;
+            case ChangeRejection.MemberExists unused -> Reason.MEMBER_EXISTS;
+            case ChangeRejection.ReusedId unused -> Reason.REUSED_ID;
+            case ChangeRejection.NotCaughtUp unused -> Reason.NOT_CAUGHT_UP;
+            case ChangeRejection.CancelledByRemoval unused -> Reason.CANCELLED_BY_REMOVAL;
+            case ChangeRejection.NotAnInitialVoter unused -> Reason.NOT_AN_INITIAL_VOTER;
+            case ChangeRejection.NotAVoter unused -> Reason.NOT_A_VOTER;
+            case ChangeRejection.TooFarBehind unused -> Reason.TOO_FAR_BEHIND;
         };
     }
 

@@ -68,8 +68,8 @@ public final class MessageEncoder {
                     envelope.setApplication(ByteString.copyFrom(own.content()));
             case PeerMessage.Quiesce(var term, var lastIndex) ->
                     envelope.getQuiesceBuilder().setTerm(term).setLastIndex(lastIndex);
-            case PeerMessage.Wake _ -> envelope.setWake(Wire.Wake.getDefaultInstance());
-            case PeerMessage.Resign _ -> envelope.setResign(Wire.Resign.getDefaultInstance());
+            case PeerMessage.Wake unused -> envelope.setWake(Wire.Wake.getDefaultInstance());
+            case PeerMessage.Resign unused -> envelope.setResign(Wire.Resign.getDefaultInstance());
             case PeerMessage.Routed(var group, var from, var to, var message, var voters) -> {
                 var route = Wire.Route.newBuilder().setGroup(group.value());
                 route.setInitialVoters(voters);

@@ -33,12 +33,12 @@ public record OutboundMessage(GroupId group, PeerMessage message, long bytes) {
             case PeerMessage.Transfer transfer -> bytes += PAYLOAD_BYTES + transfer.bytes();
             case PeerMessage.Application own -> bytes += own.bytes();
             case PeerMessage.Routed routed -> bytes = of(group, routed.message()).bytes();
-            case PeerMessage.ProposalAccepted _,
-                    PeerMessage.Activity _,
-                    PeerMessage.ProposalRejected _,
-                    PeerMessage.ChangeRequest _,
-                    PeerMessage.ChangeResponse _,
-                    PeerMessage.AppliedDigest _ -> {}
+            case PeerMessage.ProposalAccepted unused -> {}
+            case PeerMessage.Activity unused -> {}
+            case PeerMessage.ProposalRejected unused -> {}
+            case PeerMessage.ChangeRequest unused -> {}
+            case PeerMessage.ChangeResponse unused -> {}
+            case PeerMessage.AppliedDigest unused -> {}
         }
         return new OutboundMessage(group, message, bytes);
     }

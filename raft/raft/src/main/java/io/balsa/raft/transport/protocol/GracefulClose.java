@@ -18,25 +18,25 @@ public final class GracefulClose {
 
     /// Sends `message`, and then closes `channel`.
     public static void sendAndClose(Channel channel, Object message) {
-        channel.writeAndFlush(message).addListener(_ -> halfClose(channel));
+        channel.writeAndFlush(message).addListener(unused -> halfClose(channel));
     }
 
     /// The same from a handler's position in the pipeline, so that later handlers do not see
     /// `message`.
     public static void sendAndClose(ChannelHandlerContext context, Object message) {
-        context.writeAndFlush(message).addListener(_ -> halfClose(context.channel()));
+        context.writeAndFlush(message).addListener(unused -> halfClose(context.channel()));
     }
 
     private static void halfClose(Channel channel) {
-        var _ =
+        var unused =
                 channel.eventLoop()
                         .schedule(() -> drop(channel), MILLIS_MAX, TimeUnit.MILLISECONDS);
         if (channel instanceof DuplexChannel duplex) {
-            var _ = duplex.shutdownOutput();
+            var ignored = duplex.shutdownOutput();
         }
     }
 
     private static void drop(Channel channel) {
-        var _ = channel.close();
+        var unused = channel.close();
     }
 }

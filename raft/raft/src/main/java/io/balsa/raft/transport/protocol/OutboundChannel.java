@@ -141,7 +141,7 @@ public final class OutboundChannel {
         isConnected = false;
         early.clear();
         if (channel != null) {
-            var _ = channel.close();
+            var unused = channel.close();
         }
     }
 }

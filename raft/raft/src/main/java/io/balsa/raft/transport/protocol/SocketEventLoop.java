@@ -34,7 +34,7 @@ public record SocketEventLoop(MultiThreadIoEventLoopGroup group) {
     /// Completes when the thread has terminated, for any reason.
     public CompletableFuture<Void> end() {
         var end = new CompletableFuture<Void>();
-        group.terminationFuture().addListener(_ -> end.complete(null));
+        group.terminationFuture().addListener(unused -> end.complete(null));
         return end;
     }
 

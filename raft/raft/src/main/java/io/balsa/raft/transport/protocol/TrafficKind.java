@@ -37,42 +37,40 @@ public enum TrafficKind {
 
     public static TrafficKind of(PeerMessage message) {
         return switch (message) {
-            case PeerMessage.Protocol(var protocol, _) -> of(protocol);
-            case PeerMessage.Proposal _,
-                    PeerMessage.ProposalAccepted _,
-                    PeerMessage.ProposalRejected _,
-                    PeerMessage.ChangeRequest _,
-                    PeerMessage.ChangeResponse _,
-                    PeerMessage.AppliedDigest _ ->
-                    REPLICATION;
-            case PeerMessage.Transfer _ -> SNAPSHOT;
-            case PeerMessage.Application _, PeerMessage.Activity _ -> LEADERSHIP;
+            case PeerMessage.Protocol raft -> of(raft.message());
+            case PeerMessage.Proposal unused -> REPLICATION;
+            case PeerMessage.ProposalAccepted unused -> REPLICATION;
+            case PeerMessage.ProposalRejected unused -> REPLICATION;
+            case PeerMessage.ChangeRequest unused -> REPLICATION;
+            case PeerMessage.ChangeResponse unused -> REPLICATION;
+            case PeerMessage.AppliedDigest unused -> REPLICATION;
+            case PeerMessage.Transfer unused -> SNAPSHOT;
+            case PeerMessage.Application unused -> LEADERSHIP;
+            case PeerMessage.Activity unused -> LEADERSHIP;
             case PeerMessage.Routed routed -> of(routed.message());
         };
     }
 
     private static TrafficKind of(Message message) {
         return switch (message) {
-            case Message.RequestPreVote _,
-                    Message.PreVote _,
-                    Message.RequestVote _,
-                    Message.Vote _,
-                    Message.Heartbeat _,
-                    Message.HeartbeatResponse _,
-                    Message.TimeoutNow _,
-                    Message.Removed _,
-                    Message.Isolate _,
-                    Message.Isolated _,
-                    Message.Readmit _,
-                    Message.Proven _ ->
-                    LEADERSHIP;
-            case Message.AppendEntries _,
-                    Message.Appended _,
-                    Message.Conflict _,
-                    Message.CommitNotice _,
-                    Message.RequestReadIndex _,
-                    Message.ReadIndex _ ->
-                    REPLICATION;
+            case Message.RequestPreVote unused -> LEADERSHIP;
+            case Message.PreVote unused -> LEADERSHIP;
+            case Message.RequestVote unused -> LEADERSHIP;
+            case Message.Vote unused -> LEADERSHIP;
+            case Message.Heartbeat unused -> LEADERSHIP;
+            case Message.HeartbeatResponse unused -> LEADERSHIP;
+            case Message.TimeoutNow unused -> LEADERSHIP;
+            case Message.Removed unused -> LEADERSHIP;
+            case Message.Isolate unused -> LEADERSHIP;
+            case Message.Isolated unused -> LEADERSHIP;
+            case Message.Readmit unused -> LEADERSHIP;
+            case Message.Proven unused -> LEADERSHIP;
+            case Message.AppendEntries unused -> REPLICATION;
+            case Message.Appended unused -> REPLICATION;
+            case Message.Conflict unused -> REPLICATION;
+            case Message.CommitNotice unused -> REPLICATION;
+            case Message.RequestReadIndex unused -> REPLICATION;
+            case Message.ReadIndex unused -> REPLICATION;
         };
     }
 }

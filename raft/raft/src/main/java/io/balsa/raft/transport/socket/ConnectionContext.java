@@ -39,7 +39,7 @@ record ConnectionContext(
     void execute(Runnable task) {
         try {
             loop().execute(task);
-        } catch (RejectedExecutionException _) {
+        } catch (RejectedExecutionException ignored) {
             // The transport was closed, so queued work is dropped.
         }
     }

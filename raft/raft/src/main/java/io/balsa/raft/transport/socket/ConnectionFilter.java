@@ -123,7 +123,7 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
             if (connections.addPending(address, bytes)
                     > 4L * InboundStream.UNIDENTIFIED_BYTES_MAX) {
                 reject(context.channel(), "input", "it sent too much before the handshake");
-                var _ = context.close();
+                var unused = context.close();
             }
         }
     }
@@ -145,7 +145,7 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
             if (!isRejected) {
                 reject(context.channel(), "silence", "it sent nothing before the timeout");
             }
-            var _ = context.close();
+            var unused = context.close();
         }
 
         @Override
@@ -194,7 +194,7 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
                 GracefulClose.sendAndClose(context, closeMessage);
             } else {
                 closeMessage.release();
-                var _ = context.close();
+                var unused = context.close();
             }
         }
 

@@ -67,7 +67,7 @@ final class ConnectionLimiter {
         var connection = new Connection(channel);
         var address = channel.remoteAddress();
         connections.put(address, connection);
-        channel.closeFuture().addListener(_ -> connections.remove(address, connection));
+        channel.closeFuture().addListener(unused -> connections.remove(address, connection));
     }
 
     /// Null if the connection from `address` is closed.

@@ -75,7 +75,7 @@ final class Counters {
 
     /// Counts separately for exactly these members from now on.
     synchronized void setPeers(Set<MemberId> members) {
-        members.forEach(member -> peers.computeIfAbsent(member, _ -> new Peer()));
+        members.forEach(member -> peers.computeIfAbsent(member, unused -> new Peer()));
         peers.forEach((member, peer) -> {
             if (!members.contains(member)) {
                 peers.remove(member);

@@ -35,7 +35,7 @@ final class FlushScheduler {
         if (!isDue.get() && isDue.compareAndSet(false, true)) {
             try {
                 loop.execute(this::serveOne);
-            } catch (RejectedExecutionException _) {
+            } catch (RejectedExecutionException ignored) {
                 // The transport was closed, so nothing is sent any more.
             }
         }

@@ -156,7 +156,7 @@ record Handshake(
         }
         try {
             return text.length() <= ADDRESS_CHARACTERS_MAX && PeerAddress.parse(text).port() > 0;
-        } catch (IllegalArgumentException _) {
+        } catch (IllegalArgumentException e) {
             return false;
         }
     }

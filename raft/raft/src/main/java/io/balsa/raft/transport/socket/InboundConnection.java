@@ -80,7 +80,7 @@ final class InboundConnection implements InboundStream {
             if (handshake.secret() != null && hello.getProofsCount() == 0) {
                 close(CloseReason.HANDSHAKE_REJECTED, handshake.wrongSecret(hello.getFrom()));
             } else {
-                var _ = admits(hello);
+                var unused = admits(hello);
             }
         } catch (MalformedFrame e) {
             reject(CloseReason.MALFORMED, "a malformed frame: " + e.why());

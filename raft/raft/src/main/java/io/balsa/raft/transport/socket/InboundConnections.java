@@ -39,7 +39,8 @@ final class InboundConnections implements InboundStreams {
     private final Map<InboundConnection.Caller, InboundConnection> streams = new HashMap<>();
 
     private volatile BiFunction<ByteString, String, CompletableFuture<ByteString>> requests =
-            (_, _) -> CompletableFuture.failedFuture(new IOException("it serves no requests yet"));
+            (unused, ignored) ->
+                    CompletableFuture.failedFuture(new IOException("it serves no requests yet"));
 
     InboundConnections(
             ConnectionContext context,
@@ -129,7 +130,7 @@ final class InboundConnections implements InboundStreams {
         var tls = channel == null ? null : channel.pipeline().get(SslHandler.class);
         try {
             return tls == null ? ANONYMOUS : tls.engine().getSession().getPeerPrincipal().getName();
-        } catch (SSLPeerUnverifiedException _) {
+        } catch (SSLPeerUnverifiedException e) {
             return ANONYMOUS;
         }
     }

@@ -91,7 +91,7 @@ final class MemberRoutes {
         context.execute(() -> {
             receivers.notifyUnreachable(member);
             var delayNanos = context.timing().backoffMaxNanos();
-            var _ =
+            var unused =
                     context.loop()
                             .schedule(
                                     () -> warnIfUnknown(member), delayNanos, TimeUnit.NANOSECONDS);

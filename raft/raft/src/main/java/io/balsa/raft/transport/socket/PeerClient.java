@@ -109,8 +109,8 @@ public final class PeerClient implements AutoCloseable {
                         ? resolver.apply(name.host())
                         : List.<InetAddress>of();
         if (hosts.size() < 2) {
-            calls.put(name.toString(), call(name, _ -> hosts, request));
-            var _ = allSucceed(calls.values());
+            calls.put(name.toString(), call(name, unused -> hosts, request));
+            var unused = allSucceed(calls.values());
             return calls;
         }
         var families =
@@ -122,7 +122,7 @@ public final class PeerClient implements AutoCloseable {
             for (var host : family) {
                 ofFamily.put(
                         new PeerAddress(host.getHostAddress(), name.port()).toString(),
-                        call(name, _ -> List.of(host), request));
+                        call(name, unused -> List.of(host), request));
             }
             calls.putAll(ofFamily);
             if (allSucceed(ofFamily.values()) && 2 * family.size() >= hosts.size()) {
@@ -136,7 +136,7 @@ public final class PeerClient implements AutoCloseable {
     /// Blocks until all have ended.
     private static boolean allSucceed(Collection<? extends CompletableFuture<?>> calls) {
         return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
-                .handle((_, failure) -> failure == null)
+                .handle((unused, failure) -> failure == null)
                 .join();
     }
 
@@ -155,7 +155,7 @@ public final class PeerClient implements AutoCloseable {
             CompletableFuture<ByteString> result,
             Set<String> problems) {
         var response = new CompletableFuture<ByteString>();
-        var _ =
+        var unused =
                 sockets.eventLoop()
                         .loop()
                         .schedule(
@@ -165,7 +165,7 @@ public final class PeerClient implements AutoCloseable {
         dialer.next(
                 address -> new Call(address, request, response).start(),
                 failure -> fail(response, failure.reason()));
-        var _ =
+        var ignored =
                 response.whenCompleteAsync(
                         (bytes, failure) -> {
                             if (failure == null) {
@@ -185,7 +185,7 @@ public final class PeerClient implements AutoCloseable {
     private void execute(Runnable task) {
         try {
             sockets.eventLoop().loop().execute(task);
-        } catch (RejectedExecutionException _) {
+        } catch (RejectedExecutionException ignored) {
             // This client was closed.
         }
     }
@@ -225,9 +225,9 @@ public final class PeerClient implements AutoCloseable {
             send();
             var polls =
                     loop.scheduleWithFixedDelay(this::poll, POLL_MILLIS, POLL_MILLIS, MILLISECONDS);
-            var _ =
+            var unused =
                     response.whenCompleteAsync(
-                            (_, _) -> {
+                            (result, thrown) -> {
                                 polls.cancel(false);
                                 stream.close(CloseReason.DONE, "closed");
                             },

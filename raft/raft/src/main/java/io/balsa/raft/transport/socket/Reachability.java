@@ -85,7 +85,7 @@ final class Reachability {
         }
         try {
             clientAddress = PeerAddress.parse(advertised);
-        } catch (IllegalArgumentException _) {
+        } catch (IllegalArgumentException e) {
             log.debug("member {} advertised an invalid client address", member);
         }
     }
@@ -107,7 +107,7 @@ final class Reachability {
         if (connected.size() == TrafficKind.values().length) {
             graceEndsAt = rateLimitedLog.nanoTime();
             var seen = changes;
-            var _ = loop.schedule(() -> onSteady(seen), steadyNanos, TimeUnit.NANOSECONDS);
+            var unused = loop.schedule(() -> onSteady(seen), steadyNanos, TimeUnit.NANOSECONDS);
         }
     }
 

@@ -232,10 +232,10 @@ public final class SocketTransport implements PeerTransport {
     /// or received after that, and the members of this transport stall.
     public CompletableFuture<Throwable> failure() {
         var failure = new CompletableFuture<Throwable>();
-        var _ =
+        var unused =
                 eventLoop
                         .end()
-                        .thenAccept(_ -> {
+                        .thenAccept(ignored -> {
                             if (!isClosed.get()) {
                                 failure.complete(
                                         new IllegalStateException(

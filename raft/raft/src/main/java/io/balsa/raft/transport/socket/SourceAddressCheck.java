@@ -33,7 +33,7 @@ final class SourceAddressCheck {
                     public List<InetAddress> addressesOf(String host) {
                         try {
                             return List.of(InetAddress.getAllByName(host));
-                        } catch (UnknownHostException _) {
+                        } catch (UnknownHostException e) {
                             return List.of();
                         }
                     }
@@ -85,7 +85,7 @@ final class SourceAddressCheck {
     private boolean keepBriefly(Claim claim, boolean isMatch) {
         Runnable forget = () -> lookups.keySet().remove(claim);
         if (isMatch) {
-            var _ = loop.schedule(forget, MATCH_KEPT_SECONDS, TimeUnit.SECONDS);
+            var unused = loop.schedule(forget, MATCH_KEPT_SECONDS, TimeUnit.SECONDS);
         } else {
             forget.run();
         }

@@ -39,10 +39,10 @@ final class SourceAddressGate extends ChannelInboundHandlerAdapter {
             try {
                 var session = context.pipeline().get(SslHandler.class).engine().getSession();
                 var names = CertificateNames.of((X509Certificate) session.getPeerCertificates()[0]);
-                var _ =
+                var unused =
                         check.matches(names, source)
                                 .thenAccept(isMatch -> onChecked(context, names, isMatch));
-            } catch (SSLPeerUnverifiedException _) {
+            } catch (SSLPeerUnverifiedException e) {
                 // A certificate is required, but Netty reports a cancelled handshake as a success.
                 reject(context, "it cancelled the TLS handshake, as after a timeout");
             } catch (CertificateParsingException unreadable) {
@@ -73,7 +73,7 @@ final class SourceAddressGate extends ChannelInboundHandlerAdapter {
 
     private void reject(ChannelHandlerContext context, String why) {
         onRejected.accept(why);
-        var _ = context.close();
+        var unused = context.close();
     }
 
     @Override

@@ -88,7 +88,7 @@ final class TransportRuntime implements NodeRuntime {
         private void schedule() {
             try {
                 loop.execute(this::onScheduled);
-            } catch (RejectedExecutionException _) {
+            } catch (RejectedExecutionException ignored) {
                 // The transport was closed, so nothing runs any more.
             }
         }
@@ -177,7 +177,7 @@ final class TransportRuntime implements NodeRuntime {
                     passed.complete(null);
                 });
                 passed.join();
-            } catch (RejectedExecutionException _) {
+            } catch (RejectedExecutionException ignored) {
                 // The event loop has terminated, and all lanes with it.
             }
         }

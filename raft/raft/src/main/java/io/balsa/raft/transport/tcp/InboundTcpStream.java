@@ -49,7 +49,7 @@ final class InboundTcpStream implements FrameStream, TcpFrameDecoder.Listener {
     /// The connection filter has already rejected connections with the wrong preface.
     @Override
     public void onWrongPreface() {
-        var _ = channel.close();
+        var unused = channel.close();
     }
 
     /// The code that responds checks writability itself.

@@ -137,7 +137,7 @@ final class TcpFrameDecoder extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         end(Disconnect.of(cause));
-        var _ = context.close();
+        var unused = context.close();
     }
 
     private void end(Disconnect disconnect) {

@@ -29,7 +29,7 @@ final class TcpFraming {
     /// in the methods below.
     static void open(Channel channel) {
         var preface = Unpooled.copiedBuffer(ConnectionPreface.TCP.preface(), US_ASCII);
-        var _ = channel.write(preface, channel.voidPromise());
+        var unused = channel.write(preface, channel.voidPromise());
     }
 
     static void send(OutboundFrame frame, Channel channel) {
@@ -37,7 +37,7 @@ final class TcpFraming {
         var record = channel.alloc().directBuffer(HEAD_BYTES + bytes);
         record.writeInt(bytes);
         frame.writeTo(record);
-        var _ = channel.writeAndFlush(record, channel.voidPromise());
+        var unused = channel.writeAndFlush(record, channel.voidPromise());
     }
 
     static ByteBuf closeMessage(CloseReason closeReason, String why) {

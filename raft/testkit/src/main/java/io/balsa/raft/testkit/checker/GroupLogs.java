@@ -21,7 +21,7 @@ public final class GroupLogs {
 
     /// The log of `member`, even if nothing has happened to it yet.
     public MemberLog of(MemberId member) {
-        return memberLogs.computeIfAbsent(member, _ -> new MemberLog());
+        return memberLogs.computeIfAbsent(member, unused -> new MemberLog());
     }
 
     /// The entries that some member knows to be committed.

@@ -123,15 +123,15 @@ public final class MemberLog {
     void take(List<Effect> effects, GroupLogs groupLogs, Consumer<EntryId> onDropped) {
         memberships.beginEffects();
         for (var effect : effects) {
-            if (effect instanceof Effect.Persist(_, var ballot, var snapshot, var log, _)) {
-                if (ballot != null) {
-                    ballotInMemory = ballot;
+            if (effect instanceof Effect.Persist persist) {
+                if (persist.ballot() != null) {
+                    ballotInMemory = persist.ballot();
                 }
-                if (snapshot != null) {
-                    install(snapshot.last(), groupLogs, onDropped);
+                if (persist.snapshot() != null) {
+                    install(persist.snapshot().last(), groupLogs, onDropped);
                 }
-                if (log != null) {
-                    take(log.entries(), onDropped);
+                if (persist.log() != null) {
+                    take(persist.log().entries(), onDropped);
                 }
             }
         }

@@ -87,7 +87,7 @@ public final class PropertyChecker {
         for (var effect : effects) {
             switch (effect) {
                 case Effect.Commit(var index) -> onCommitKnown(member, index);
-                case Effect.Send(_, var message) -> onCommitKnown(member, commitIn(message));
+                case Effect.Send sent -> onCommitKnown(member, commitIn(sent.message()));
                 case Effect.Persist persist ->
                         persist.then()
                                 .forEach(send -> onCommitKnown(member, commitIn(send.message())));
@@ -104,25 +104,24 @@ public final class PropertyChecker {
     /// The commit index in a leader's `message`; 0 in other messages.
     public static long commitIn(Message message) {
         return switch (message) {
-            case Message.AppendEntries(_, _, var index, _) -> index;
-            case Message.Heartbeat(_, var index, _, _) -> index;
-            case Message.CommitNotice(_, var index) -> index;
-            case Message.ReadIndex(_, _, var index) -> index;
-            case Message.RequestPreVote _,
-                    Message.PreVote _,
-                    Message.RequestVote _,
-                    Message.Vote _,
-                    Message.Appended _,
-                    Message.Conflict _,
-                    Message.HeartbeatResponse _,
-                    Message.RequestReadIndex _,
-                    Message.TimeoutNow _,
-                    Message.Removed _,
-                    Message.Isolate _,
-                    Message.Isolated _,
-                    Message.Readmit _,
-                    Message.Proven _ ->
-                    0;
+            case Message.AppendEntries entries -> entries.commit();
+            case Message.Heartbeat heartbeat -> heartbeat.commit();
+            case Message.CommitNotice notice -> notice.commit();
+            case Message.ReadIndex readIndex -> readIndex.index();
+            case Message.RequestPreVote unused -> 0;
+            case Message.PreVote unused -> 0;
+            case Message.RequestVote unused -> 0;
+            case Message.Vote unused -> 0;
+            case Message.Appended unused -> 0;
+            case Message.Conflict unused -> 0;
+            case Message.HeartbeatResponse unused -> 0;
+            case Message.RequestReadIndex unused -> 0;
+            case Message.TimeoutNow unused -> 0;
+            case Message.Removed unused -> 0;
+            case Message.Isolate unused -> 0;
+            case Message.Isolated unused -> 0;
+            case Message.Readmit unused -> 0;
+            case Message.Proven unused -> 0;
         };
     }
 

@@ -85,7 +85,7 @@ public abstract class DurableStateMachineContract<R, M extends StateMachine<R>> 
                 var machine = open(disk);
                 apply(machine, before);
                 disk.losePowerAfter(operations);
-                isDone = isDone(disk, _ -> snapshot.install(machine));
+                isDone = isDone(disk, unused -> snapshot.install(machine));
                 disk.powerOn();
 
                 assertThat(checkpoint(open(disk))).isIn(possible);

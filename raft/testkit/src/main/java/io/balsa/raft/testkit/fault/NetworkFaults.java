@@ -46,7 +46,8 @@ public final class NetworkFaults<M extends FaultTarget> {
     Runnable split(M victim, RandomGenerator random) {
         return random.nextBoolean()
                 ? isolate(victim)
-                : separate(cluster.members().stream().filter(_ -> random.nextBoolean()).toList());
+                : separate(
+                        cluster.members().stream().filter(unused -> random.nextBoolean()).toList());
     }
 
     private Runnable separate(List<M> side) {

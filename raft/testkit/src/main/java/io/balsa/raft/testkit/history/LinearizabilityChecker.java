@@ -27,7 +27,7 @@ public final class LinearizabilityChecker<S, I, O> {
     public Verdict check(List<RecordedOperation<I, O>> operations) {
         var byKey = new LinkedHashMap<String, List<RecordedOperation<I, O>>>();
         for (var operation : operations) {
-            byKey.computeIfAbsent(operation.key(), _ -> new ArrayList<>()).add(operation);
+            byKey.computeIfAbsent(operation.key(), unused -> new ArrayList<>()).add(operation);
         }
         for (var ofOneKey : byKey.entrySet()) {
             var search = new LinearizationSearch<>(model, ofOneKey.getValue(), stepsMax);

@@ -65,8 +65,8 @@ public final class Register
     @Override
     public boolean isRead(Action action, Result result) {
         return switch (result) {
-            case Result.Value _ -> true;
-            case Result.Done _ -> false;
+            case Result.Value unused -> true;
+            case Result.Done unused -> false;
             case Result.Deleted(var existed) -> !existed;
             case Result.Compared(var equal) -> !equal;
         };

@@ -81,7 +81,7 @@ public final class FaultProxy implements AutoCloseable {
                 var caller = listening.accept();
                 Thread.startVirtualThread(() -> connect(caller));
             }
-        } catch (IOException _) {
+        } catch (IOException ignored) {
             // The proxy was closed.
         }
     }
@@ -100,7 +100,7 @@ public final class FaultProxy implements AutoCloseable {
             var route = new Route(caller.getInputStream(), target.getOutputStream());
             Thread.startVirtualThread(() -> back(target, caller, route));
             route.carry();
-        } catch (IOException | InterruptedException _) {
+        } catch (IOException | InterruptedException ignored) {
             // The connection was closed by the proxy or by one of its ends.
         } finally {
             open.remove(caller);
@@ -118,7 +118,7 @@ public final class FaultProxy implements AutoCloseable {
                     caller.getOutputStream().write(chunk, 0, read);
                 }
             }
-        } catch (IOException | InterruptedException _) {
+        } catch (IOException | InterruptedException ignored) {
             // The connection was closed by the proxy or by one of its ends.
         } finally {
             open.remove(target);

@@ -85,7 +85,7 @@ public final class FreePorts {
     }
 
     private static boolean isFree(int port) throws IOException {
-        try (var _ = listen(port)) {
+        try (var unused = listen(port)) {
             return true;
         } catch (BindException taken) {
             return false;

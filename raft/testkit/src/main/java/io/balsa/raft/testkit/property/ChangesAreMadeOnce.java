@@ -36,7 +36,7 @@ public final class ChangesAreMadeOnce implements Property {
         if (before == null || before.equals(address)) {
             return;
         }
-        var earlier = left.computeIfAbsent(member, _ -> new HashSet<>());
+        var earlier = left.computeIfAbsent(member, unused -> new HashSet<>());
         earlier.add(before);
         if (earlier.contains(address)) {
             throw new Violation(

@@ -17,25 +17,24 @@ public final class ElectionSafety implements Property {
     @Override
     public void onSent(MemberId from, MemberId to, Message message) {
         switch (message) {
-            case Message.AppendEntries _,
-                    Message.Heartbeat _,
-                    Message.CommitNotice _,
-                    Message.ReadIndex _,
-                    Message.TimeoutNow _,
-                    Message.Isolate _,
-                    Message.Readmit _,
-                    Message.Proven _ ->
-                    lead(from, message.term());
-            case Message.RequestPreVote _,
-                    Message.PreVote _,
-                    Message.RequestVote _,
-                    Message.Vote _,
-                    Message.Appended _,
-                    Message.Conflict _,
-                    Message.HeartbeatResponse _,
-                    Message.RequestReadIndex _,
-                    Message.Removed _,
-                    Message.Isolated _ -> {}
+            case Message.AppendEntries unused -> lead(from, message.term());
+            case Message.Heartbeat unused -> lead(from, message.term());
+            case Message.CommitNotice unused -> lead(from, message.term());
+            case Message.ReadIndex unused -> lead(from, message.term());
+            case Message.TimeoutNow unused -> lead(from, message.term());
+            case Message.Isolate unused -> lead(from, message.term());
+            case Message.Readmit unused -> lead(from, message.term());
+            case Message.Proven unused -> lead(from, message.term());
+            case Message.RequestPreVote unused -> {}
+            case Message.PreVote unused -> {}
+            case Message.RequestVote unused -> {}
+            case Message.Vote unused -> {}
+            case Message.Appended unused -> {}
+            case Message.Conflict unused -> {}
+            case Message.HeartbeatResponse unused -> {}
+            case Message.RequestReadIndex unused -> {}
+            case Message.Removed unused -> {}
+            case Message.Isolated unused -> {}
         }
     }
 

@@ -28,8 +28,9 @@ public final class LeadersAreVoters implements Property {
 
     @Override
     public void onSent(MemberId from, MemberId to, Message message) {
-        if (message instanceof Message.Vote(var term, var granted, _, _, _) && granted) {
-            votes.computeIfAbsent(new Candidacy(to, term), _ -> new TreeSet<>()).add(from);
+        if (message instanceof Message.Vote vote && vote.granted()) {
+            votes.computeIfAbsent(new Candidacy(to, vote.term()), unused -> new TreeSet<>())
+                    .add(from);
         }
     }
 

@@ -23,10 +23,10 @@ public final class OneVotePerTerm implements Property {
 
     @Override
     public void onSent(MemberId from, MemberId to, Message message) {
-        if (message instanceof Message.Vote(var term, var granted, _, _, _) && granted) {
-            vote(from, term, to);
-        } else if (message instanceof Message.RequestVote(var term, _, _, _)) {
-            vote(from, term, from);
+        if (message instanceof Message.Vote cast && cast.granted()) {
+            vote(from, cast.term(), to);
+        } else if (message instanceof Message.RequestVote requestVote) {
+            vote(from, requestVote.term(), from);
         }
     }
 

@@ -19,25 +19,24 @@ public final class PromisesAreDurable implements Property {
     @Override
     public void onSent(MemberId from, MemberId to, Message message) {
         switch (message) {
-            case Message.Vote(var term, var granted, _, _, _) when granted ->
-                    checkVote(from, to, term);
+            case Message.Vote vote when vote.granted() -> checkVote(from, to, vote.term());
             case Message.Acknowledgement response -> checkLog(from, response);
-            case Message.Vote _,
-                    Message.RequestPreVote _,
-                    Message.PreVote _,
-                    Message.RequestVote _,
-                    Message.AppendEntries _,
-                    Message.Conflict _,
-                    Message.Heartbeat _,
-                    Message.CommitNotice _,
-                    Message.RequestReadIndex _,
-                    Message.ReadIndex _,
-                    Message.TimeoutNow _,
-                    Message.Removed _,
-                    Message.Isolate _,
-                    Message.Isolated _,
-                    Message.Readmit _,
-                    Message.Proven _ -> {}
+            case Message.Vote unused -> {}
+            case Message.RequestPreVote unused -> {}
+            case Message.PreVote unused -> {}
+            case Message.RequestVote unused -> {}
+            case Message.AppendEntries unused -> {}
+            case Message.Conflict unused -> {}
+            case Message.Heartbeat unused -> {}
+            case Message.CommitNotice unused -> {}
+            case Message.RequestReadIndex unused -> {}
+            case Message.ReadIndex unused -> {}
+            case Message.TimeoutNow unused -> {}
+            case Message.Removed unused -> {}
+            case Message.Isolate unused -> {}
+            case Message.Isolated unused -> {}
+            case Message.Readmit unused -> {}
+            case Message.Proven unused -> {}
         }
     }
 

@@ -20,7 +20,7 @@ public final class SnapshotsAreCommitted implements Property {
     public void onEvent(MemberId member, Event event) {
         switch (event) {
             case Event.SnapshotSaved(var metadata) -> check(member, metadata);
-            case Event.SnapshotReceived(_, _, var metadata) -> check(member, metadata);
+            case Event.SnapshotReceived received -> check(member, received.snapshot());
             default -> {}
         }
     }

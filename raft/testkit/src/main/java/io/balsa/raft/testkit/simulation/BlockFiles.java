@@ -80,7 +80,7 @@ final class BlockFiles implements StateFiles {
                     disk.delete(name);
                 }
             }
-        } catch (IOException _) {
+        } catch (IOException ignored) {
             // The next snapshot deletes them.
         }
     }
@@ -117,7 +117,7 @@ final class BlockFiles implements StateFiles {
                 for (var file : open.values()) {
                     file.close();
                 }
-            } catch (IOException _) {
+            } catch (IOException ignored) {
                 // Nothing was written.
             }
         }

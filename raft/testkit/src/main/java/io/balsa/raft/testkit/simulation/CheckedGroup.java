@@ -150,8 +150,8 @@ public final class CheckedGroup {
         coverage.add("operations checked", operations.size());
         coverage.add("operations left open", operations.stream().filter(it -> it.isOpen()).count());
         switch (search.check(operations)) {
-            case Verdict.Linearizable _ -> {}
-            case Verdict.Undecided _ -> coverage.count("histories too hard to check");
+            case Verdict.Linearizable unused -> {}
+            case Verdict.Undecided unused -> coverage.count("histories too hard to check");
             case Verdict.NotLinearizable bad ->
                     throw new Violation("Linearizability", bad.toString());
         }

@@ -24,9 +24,9 @@ record ObservedMember(
     @Override
     public void onEvent(Event event) {
         switch (event) {
-            case Event.SnapshotSaved _ -> coverage.count("snapshots built");
-            case Event.SnapshotReceived _ -> coverage.count("snapshots received");
-            case Event.SnapshotFailed _ -> coverage.count("snapshot transfers abandoned");
+            case Event.SnapshotSaved unused -> coverage.count("snapshots built");
+            case Event.SnapshotReceived unused -> coverage.count("snapshots received");
+            case Event.SnapshotFailed unused -> coverage.count("snapshot transfers abandoned");
             default -> {}
         }
         checker.onEvent(member, event);
@@ -52,24 +52,27 @@ record ObservedMember(
 
     private void count(Effect effect) {
         switch (effect) {
-            case Effect.Blank _ -> coverage.count("elections won");
-            case Effect.Forward _ -> coverage.count("proposals forwarded to the leader");
-            case Effect.ReadAt _ -> coverage.count("reads confirmed by a quorum");
-            case Effect.Reject _ -> coverage.count("proposals rejected");
-            case Effect.RejectRead _ -> coverage.count("reads rejected");
+            case Effect.Blank unused -> coverage.count("elections won");
+            case Effect.Forward unused -> coverage.count("proposals forwarded to the leader");
+            case Effect.ReadAt unused -> coverage.count("reads confirmed by a quorum");
+            case Effect.Reject unused -> coverage.count("proposals rejected");
+            case Effect.RejectRead unused -> coverage.count("reads rejected");
             case Effect.Configure configured -> count(configured);
-            case Effect.Accept _, Effect.Persist _, Effect.Send _, Effect.Commit _ -> {}
-            case Effect.ChangeDone _ -> coverage.count("memberships changed");
-            case Effect.RejectChange _ -> coverage.count("membership changes rejected");
-            case Effect.TransferDone _ -> coverage.count("leaderships transferred");
-            case Effect.RejectTransfer _ -> coverage.count("transfers rejected");
-            case Effect.SendSnapshot _ -> coverage.count("snapshots sent");
-            case Effect.CancelSnapshot _ -> coverage.count("snapshots cancelled");
-            case Effect.DiscardSnapshot _ -> coverage.count("snapshots discarded");
-            case Effect.Restore _ -> coverage.count("snapshots installed");
-            case Effect.Purge _ -> coverage.count("purges requested");
-            case Effect.RevertNoted _ -> coverage.count("reverted members readmitted");
-            case Effect.ReportRevert _ -> coverage.count("reverted members isolated");
+            case Effect.Accept unused -> {}
+            case Effect.Persist unused -> {}
+            case Effect.Send unused -> {}
+            case Effect.Commit unused -> {}
+            case Effect.ChangeDone unused -> coverage.count("memberships changed");
+            case Effect.RejectChange unused -> coverage.count("membership changes rejected");
+            case Effect.TransferDone unused -> coverage.count("leaderships transferred");
+            case Effect.RejectTransfer unused -> coverage.count("transfers rejected");
+            case Effect.SendSnapshot unused -> coverage.count("snapshots sent");
+            case Effect.CancelSnapshot unused -> coverage.count("snapshots cancelled");
+            case Effect.DiscardSnapshot unused -> coverage.count("snapshots discarded");
+            case Effect.Restore unused -> coverage.count("snapshots installed");
+            case Effect.Purge unused -> coverage.count("purges requested");
+            case Effect.RevertNoted unused -> coverage.count("reverted members readmitted");
+            case Effect.ReportRevert unused -> coverage.count("reverted members isolated");
         }
     }
 
@@ -77,7 +80,7 @@ record ObservedMember(
         var before = checker.groupLogs().of(member).memberships();
         var promoted = configured.membership().voters();
         promoted.retainAll(before.latest().learners());
-        promoted.forEach(_ -> coverage.count("learners promoted"));
+        promoted.forEach(unused -> coverage.count("learners promoted"));
         if (before.latest().isJoint()
                 && !configured.membership().isJoint()
                 && before.latestId().term() < configured.id().term()) {

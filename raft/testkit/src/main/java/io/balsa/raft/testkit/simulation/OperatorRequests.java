@@ -70,7 +70,7 @@ final class OperatorRequests<R> {
                     to == null
                             ? membership.transferLeadership()
                             : membership.transferLeadership(to);
-            observe(response, "transfers", process::isAlive, _ -> {});
+            observe(response, "transfers", process::isAlive, unused -> {});
         });
     }
 
@@ -81,7 +81,7 @@ final class OperatorRequests<R> {
                         incarnation.node().membership().allowNextRevert(lost, true),
                         "allowances",
                         process::isAlive,
-                        _ -> {}));
+                        unused -> {}));
     }
 
     private <T> void observe(
@@ -89,7 +89,7 @@ final class OperatorRequests<R> {
             String what,
             BooleanSupplier isAlive,
             Consumer<T> onDone) {
-        var _ =
+        var unused =
                 response.whenComplete((done, failure) -> {
                     if (!isAlive.getAsBoolean()) {
                         return;

@@ -113,7 +113,7 @@ final class SimulatedClient<R> {
         if (random.nextInt(8) == 0) {
             readLocally(member, key);
         }
-        submit(member, key, action, _ -> begin());
+        submit(member, key, action, unused -> begin());
     }
 
     /// Sends one request to one member. When it ends, calls `then` with whether there was a
@@ -142,7 +142,7 @@ final class SimulatedClient<R> {
             Request request, SimulatedRuntime process, SimulatedMember.Incarnation<R> incarnation) {
         var registers = incarnation.registers();
         if (request.action instanceof Action.Get) {
-            var _ =
+            var unused =
                     incarnation
                             .node()
                             .read(drawConsistency(), () -> registers.read(request.key))
@@ -154,7 +154,7 @@ final class SimulatedClient<R> {
                             });
         } else {
             var command = registers.command(request.key, request.action);
-            var _ =
+            var unused =
                     incarnation
                             .node()
                             .propose(command)
@@ -179,7 +179,7 @@ final class SimulatedClient<R> {
     /// Reads a member's local state, which may be stale but never wrong.
     private void readLocally(SimulatedMember<R> member, String key) {
         member.reach((process, incarnation) -> {
-            var _ =
+            var unused =
                     incarnation
                             .node()
                             .readLocal(() -> incarnation.registers().read(key))

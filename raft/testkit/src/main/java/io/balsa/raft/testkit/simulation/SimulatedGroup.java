@@ -213,8 +213,8 @@ final class SimulatedGroup<R> implements FaultTarget.Cluster<SimulatedMember<R>>
 
     private void onSent(MemberId from, MemberId to, PeerMessage message) {
         coverage().count("messages");
-        if (message instanceof PeerMessage.Protocol(var protocol, _)) {
-            checker().onSent(from, to, protocol);
+        if (message instanceof PeerMessage.Protocol raft) {
+            checker().onSent(from, to, raft.message());
         } else if (message instanceof PeerMessage.AppliedDigest) {
             coverage().count("digests of what was applied");
         } else if (message instanceof PeerMessage.Block block

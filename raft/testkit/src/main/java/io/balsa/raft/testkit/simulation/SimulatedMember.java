@@ -163,7 +163,8 @@ final class SimulatedMember<R> implements FaultTarget {
             return;
         }
         incarnation = new Incarnation<>(process, node, registers);
-        var _ = node.termination().whenComplete((_, reason) -> onTerminated(process, reason));
+        var unused =
+                node.termination().whenComplete((ignored, reason) -> onTerminated(process, reason));
     }
 
     /// Null if the disk is full or cannot be read.
@@ -328,7 +329,7 @@ final class SimulatedMember<R> implements FaultTarget {
                                 .formatted(corruption, file.substring(file.indexOf('.') + 1)));
                 repair();
             }
-        } catch (DiskFullException _) {
+        } catch (DiskFullException e) {
             wipeDisk();
         } catch (IOException failure) {
             throw new Violation(
@@ -370,7 +371,7 @@ final class SimulatedMember<R> implements FaultTarget {
     /// Lets a state machine with files request a snapshot, as if it could not repair a file.
     void fetchSnapshot() {
         if (incarnation != null && incarnation.keepsFiles()) {
-            reach((_, present) -> {
+            reach((unused, present) -> {
                 narrate("requests a snapshot");
                 present.node().trigger().fetchSnapshot();
             });

@@ -48,7 +48,7 @@ final class SimulatedOperator<R> {
     void end() {
         isEnded = true;
         for (var member : List.copyOf(group.members())) {
-            member.reach((_, incarnation) -> {
+            member.reach((unused, incarnation) -> {
                 incarnation.node().switches().elect(true);
                 incarnation.node().switches().heartbeat(true);
             });
@@ -231,7 +231,7 @@ final class SimulatedOperator<R> {
         runOn(
                 member,
                 node -> {
-                    var _ = node.trigger().snapshot();
+                    var unused = node.trigger().snapshot();
                 });
     }
 
@@ -242,7 +242,7 @@ final class SimulatedOperator<R> {
     }
 
     private void runOn(SimulatedMember<R> member, Consumer<Node<R>> what) {
-        member.reach((_, incarnation) -> what.accept(incarnation.node()));
+        member.reach((unused, incarnation) -> what.accept(incarnation.node()));
     }
 
     private SimulatedMember<R> anyMember() {

@@ -36,7 +36,7 @@ public record SystemUnderTest<R>(Stores stores, Machines<R> machines, boolean co
 
     /// Balsa with its segmented log. The segments are so small that they are often full.
     public static <R> SystemUnderTest<R> of(Supplier<RegisterStateMachine<R>> machines) {
-        return onDisk(_ -> machines.get());
+        return onDisk(unused -> machines.get());
     }
 
     /// The same with a state machine that keeps files.

@@ -41,7 +41,7 @@ public final class Fingerprint {
 
     public static long of(PeerMessage message) {
         return switch (message) {
-            case PeerMessage.Protocol(Message.HeartbeatResponse response, _) -> {
+            case PeerMessage.Protocol(Message.HeartbeatResponse response, var unused) -> {
                 var held = mix(mix(response.term(), response.matched()), response.stamp());
                 held = mix(held, response.readiness().hashCode());
                 yield mix(mix(held, response.unprovenId()), response.disk().name().hashCode());
@@ -53,21 +53,20 @@ public final class Fingerprint {
                 }
                 yield all;
             }
-            case PeerMessage.Proposal _,
-                    PeerMessage.ProposalAccepted _,
-                    PeerMessage.ProposalRejected _,
-                    PeerMessage.ChangeRequest _,
-                    PeerMessage.ChangeResponse _,
-                    PeerMessage.SnapshotProbe _,
-                    PeerMessage.SnapshotOffer _,
-                    PeerMessage.SnapshotAck _,
-                    PeerMessage.BlockRequest _,
-                    PeerMessage.Block _,
-                    PeerMessage.SnapshotRequest _,
-                    PeerMessage.Application _,
-                    PeerMessage.Activity _,
-                    PeerMessage.AppliedDigest _ ->
-                    of((Record) message);
+            case PeerMessage.Proposal unused -> of((Record) message);
+            case PeerMessage.ProposalAccepted unused -> of((Record) message);
+            case PeerMessage.ProposalRejected unused -> of((Record) message);
+            case PeerMessage.ChangeRequest unused -> of((Record) message);
+            case PeerMessage.ChangeResponse unused -> of((Record) message);
+            case PeerMessage.SnapshotProbe unused -> of((Record) message);
+            case PeerMessage.SnapshotOffer unused -> of((Record) message);
+            case PeerMessage.SnapshotAck unused -> of((Record) message);
+            case PeerMessage.BlockRequest unused -> of((Record) message);
+            case PeerMessage.Block unused -> of((Record) message);
+            case PeerMessage.SnapshotRequest unused -> of((Record) message);
+            case PeerMessage.Application unused -> of((Record) message);
+            case PeerMessage.Activity unused -> of((Record) message);
+            case PeerMessage.AppliedDigest unused -> of((Record) message);
             case PeerMessage.Routed routed -> mix(routed.group().value(), of(routed.message()));
         };
     }

@@ -260,7 +260,7 @@ public final class SimulatedDisk implements Disk {
     /// @return replaces the content of this disk by the copy. No process may be using it
     public Runnable copy() {
         var copies = new TreeMap<>(files);
-        copies.replaceAll((_, contents) -> contents.copy());
+        copies.replaceAll((unused, contents) -> contents.copy());
         return () -> {
             files.clear();
             copies.forEach((name, contents) -> files.put(name, contents.copy()));

@@ -107,7 +107,7 @@ public final class SimulatedRuntime implements NodeRuntime {
     private static void runUntilPowerFails(SimulatedLane lane) {
         try {
             lane.run();
-        } catch (RuntimeException _) {
+        } catch (RuntimeException e) {
             return;
         }
     }

@@ -124,7 +124,7 @@ public final class DiskSnapshots implements SnapshotStore {
             throws IOException {
         try {
             merged.add(Finished.read(disk, name));
-        } catch (CorruptSnapshotException _) {
+        } catch (CorruptSnapshotException e) {
             merged.clear();
         }
     }
@@ -144,7 +144,7 @@ public final class DiskSnapshots implements SnapshotStore {
         try (var file = disk.open(PARTIAL)) {
             var metadata = SnapshotHeader.decoded(SnapshotHeader.read(file), PARTIAL).metadata();
             isObsolete = !SnapshotRules.isNewer(metadata, present);
-        } catch (CorruptSnapshotException _) {
+        } catch (CorruptSnapshotException e) {
             isObsolete = true;
         }
         if (isObsolete) {
@@ -274,7 +274,7 @@ public final class DiskSnapshots implements SnapshotStore {
                 try {
                     incoming = StoredIncomingSnapshot.resume(this, disk, PARTIAL, id);
                     return incoming;
-                } catch (CorruptSnapshotException _) {
+                } catch (CorruptSnapshotException e) {
                     disk.delete(PARTIAL);
                 }
             }
@@ -336,7 +336,7 @@ public final class DiskSnapshots implements SnapshotStore {
         latest = List.of(next);
         try {
             deleteOlder();
-        } catch (IOException _) {
+        } catch (IOException ignored) {
             // The new snapshot is complete. The next one will delete all older ones again.
         }
     }

@@ -88,7 +88,7 @@ final class StoredIncomingSnapshot implements IncomingSnapshot {
         for (var block = 0L; block < whole; block++) {
             try {
                 reader.read(block * SnapshotFormat.CONTENT_BYTES, content.clear());
-            } catch (CorruptSnapshotException _) {
+            } catch (CorruptSnapshotException e) {
                 return block; // It will be resent.
             }
             checksum.update(content.flip());
@@ -176,7 +176,7 @@ final class StoredIncomingSnapshot implements IncomingSnapshot {
             if (!isBroken) {
                 blocks.keepWholeBlocks();
             }
-        } catch (DiskFullException _) {
+        } catch (DiskFullException e) {
             drop();
         }
     }
