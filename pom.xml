@@ -21,6 +21,7 @@
     <module>raft/core</module>
     <module>raft/tls</module>
     <module>raft/raft</module>
+    <module>deploy/shaded-raft</module>
     <module>raft/log-rocksdb</module>
     <module>raft/testkit</module>
     <module>raft/transport-grpc</module>
@@ -155,6 +156,11 @@
       <dependency>
         <groupId>io.balsa</groupId>
         <artifactId>balsa-raft-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
+        <artifactId>balsa-raft</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -586,6 +592,7 @@
         <!--
           For deploy/shaded-client and deploy/shaded-embedded, which must relocate alike. Their jars
           are built for `install` and `deploy`. Until then, they stand for the unshaded modules.
+          deploy/shaded-raft has relocations of its own.
         -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -20,7 +20,7 @@
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-unshaded</artifactId>
+      <artifactId>balsa-raft</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>

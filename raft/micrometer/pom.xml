@@ -17,9 +17,11 @@
   </properties>
 
   <dependencies>
+    <!-- The application chooses between this and balsa-raft. -->
     <dependency>
       <groupId>io.balsa</groupId>
       <artifactId>balsa-raft-unshaded</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>

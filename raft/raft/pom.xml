@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-raft-unshaded</artifactId>
-  <description>The Raft library, with ordinary dependencies on Netty and Protocol Buffers.</description>
+  <description>The Raft library, on the application's own Netty and protobuf. Prefer balsa-raft.</description>
 
   <properties>
     <maven.compiler.release>${library.java.version}</maven.compiler.release>

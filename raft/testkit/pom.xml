@@ -18,9 +18,11 @@
   </properties>
 
   <dependencies>
+    <!-- The application chooses between this and balsa-raft. -->
     <dependency>
       <groupId>io.balsa</groupId>
       <artifactId>balsa-raft-unshaded</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -51,10 +53,14 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
+        <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <!-- JUnit as a named module, which this one requires, does not let Surefire in. -->
-          <useModulePath>false</useModulePath>
+          <archive>
+            <manifestEntries>
+              <!-- The name to which the library exports its internal packages. -->
+              <Automatic-Module-Name>io.balsa.raft.testkit</Automatic-Module-Name>
+            </manifestEntries>
+          </archive>
         </configuration>
       </plugin>
     </plugins>

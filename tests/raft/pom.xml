@@ -21,6 +21,11 @@
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
+      <artifactId>balsa-raft-unshaded</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
       <artifactId>balsa-raft-testkit</artifactId>
       <scope>test</scope>
     </dependency>

@@ -1,21 +1,53 @@
-/// The transport between members: connections, queues and the format of messages.
-module io.balsa.raft.transport {
-    requires transitive com.google.protobuf;
-    requires transitive io.balsa.raft;
-    requires transitive io.balsa.tls;
-    requires transitive io.netty.buffer;
-    requires transitive io.netty.transport;
+/// The Raft library. `io.balsa.raft` is the package to start with.
+@SuppressWarnings("module") // The add-ons are compiled later.
+module io.balsa.raft {
+    requires transitive io.balsa.raft.core;
     requires static transitive org.jspecify;
+    requires com.google.protobuf;
+    requires io.balsa.tls;
+    requires io.netty.buffer;
     requires io.netty.codec;
     requires io.netty.common;
     requires io.netty.handler;
+    requires io.netty.transport;
     requires io.netty.transport.classes.epoll;
     requires io.netty.transport.unix.common;
-    requires transitive org.slf4j;
+    requires org.slf4j;
 
-    exports io.balsa.raft.transport;
-    exports io.balsa.raft.transport.v1;
-    exports io.balsa.raft.transport.protocol;
-    exports io.balsa.raft.transport.socket;
-    exports io.balsa.raft.transport.tcp;
+    exports io.balsa.raft;
+    exports io.balsa.raft.spi;
+    exports io.balsa.raft.host to
+            io.balsa.raft.micrometer;
+    exports io.balsa.raft.log to
+            io.balsa.raft.rocksdb,
+            io.balsa.raft.testkit;
+    exports io.balsa.raft.log.disk to
+            io.balsa.raft.rocksdb,
+            io.balsa.raft.testkit;
+    exports io.balsa.raft.log.repair to
+            io.balsa.raft.rocksdb,
+            io.balsa.raft.testkit;
+    exports io.balsa.raft.log.segment to
+            io.balsa.raft.rocksdb,
+            io.balsa.raft.testkit;
+    exports io.balsa.raft.log.snapshot to
+            io.balsa.raft.testkit;
+    exports io.balsa.raft.log.snapshot.file to
+            io.balsa.raft.testkit;
+    exports io.balsa.raft.node to
+            io.balsa.raft.micrometer,
+            io.balsa.raft.testkit;
+    exports io.balsa.raft.node.machine to
+            io.balsa.raft.testkit;
+    exports io.balsa.raft.node.metrics to
+            io.balsa.raft.micrometer,
+            io.balsa.raft.testkit;
+    exports io.balsa.raft.node.runtime to
+            io.balsa.raft.testkit;
+    exports io.balsa.raft.transport to
+            io.balsa.raft.grpc,
+            io.balsa.raft.http;
+    exports io.balsa.raft.transport.protocol to
+            io.balsa.raft.grpc,
+            io.balsa.raft.http;
 }

@@ -2,6 +2,7 @@
 module io.balsa.raft.grpc {
     requires transitive io.balsa.raft;
     requires static transitive org.jspecify;
+    requires io.balsa.tls;
     requires io.grpc;
     requires io.grpc.netty;
     requires io.netty.buffer;

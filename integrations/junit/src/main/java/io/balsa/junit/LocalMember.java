@@ -1,9 +1,5 @@
 package io.balsa.junit;
 
-import static java.util.stream.Collectors.toSet;
-
-import io.balsa.raft.model.MemberId;
-import io.balsa.raft.model.Role;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
@@ -30,11 +26,7 @@ record LocalMember(Server server) implements RunningMember {
 
     @Override
     public Leadership leadership() {
-        var state = server.state();
-        if (state.role() instanceof Role.Leader) {
-            return state.allVotersProven() ? Leadership.LEADS_ALL_VOTERS : Leadership.LEADS;
-        }
-        return state.leader() == null ? Leadership.UNKNOWN : Leadership.FOLLOWS;
+        return Leadership.valueOf(server.leadership().name());
     }
 
     @Override
@@ -44,7 +36,7 @@ record LocalMember(Server server) implements RunningMember {
 
     @Override
     public void separateFrom(Set<Integer> members) {
-        server.separateFrom(members.stream().map(MemberId::of).collect(toSet()));
+        server.separateFrom(members);
     }
 
     @Override

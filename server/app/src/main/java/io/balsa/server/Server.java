@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
 /// A running member: its store, its peer connections and its client port.
 ///
@@ -115,6 +116,24 @@ public final class Server implements AutoCloseable {
         return machine.opened().member().node().state();
     }
 
+    /// A member's view of the leadership.
+    public enum Leadership {
+        UNKNOWN,
+        FOLLOWS,
+        /// Some voters cannot take part in the election of the next leader yet.
+        LEADS,
+        LEADS_ALL_VOTERS
+    }
+
+    /// For callers that cannot use [#state], because `balsa-embedded` relocates the Raft library.
+    public Leadership leadership() {
+        var state = state();
+        if (state.isLeader()) {
+            return state.allVotersProven() ? Leadership.LEADS_ALL_VOTERS : Leadership.LEADS;
+        }
+        return state.leader() == null ? Leadership.UNKNOWN : Leadership.FOLLOWS;
+    }
+
     /// The Raft counters since startup.
     public RaftCounters counters() {
         return machine.opened().member().node().counters();
@@ -122,8 +141,9 @@ public final class Server implements AutoCloseable {
 
     /// Drops all messages to and from exactly these members from now on. Simulates a network
     /// partition in tests.
-    public void separateFrom(Set<MemberId> members) {
-        machine.opened().transport().separateFrom(members);
+    public void separateFrom(Set<Integer> members) {
+        var ids = members.stream().map(MemberId::of).collect(Collectors.toSet());
+        machine.opened().transport().separateFrom(ids);
     }
 
     /// Completes with the cause as soon as the member can no longer serve. The member then closes

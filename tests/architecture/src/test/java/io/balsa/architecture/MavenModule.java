@@ -31,17 +31,22 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
     static final List<MavenModule> MAP =
             List.of(
                     module("raft/core", "io.balsa.raft.core..", List.of(), LANGUAGE),
-                    module("raft/log", "io.balsa.raft.log..", List.of("raft/core"), LANGUAGE),
+                    module("raft/core", "io.balsa.raft.model..", List.of(), LANGUAGE),
+                    module(
+                            "raft/raft",
+                            "io.balsa.raft..",
+                            List.of("raft/core", "raft/tls"),
+                            with(
+                                    "org.slf4j..",
+                                    "javax.crypto..",
+                                    "javax.net.ssl..",
+                                    "io.netty..",
+                                    "com.google..")),
                     module(
                             "raft/log-rocksdb",
                             "io.balsa.raft.rocksdb..",
-                            List.of("raft/core", "raft/log"),
+                            List.of("raft/core", "raft/raft"),
                             with("org.rocksdb")),
-                    module(
-                            "raft/node",
-                            "io.balsa.raft.node..",
-                            List.of("raft/core", "raft/log"),
-                            with("org.slf4j..")),
                     module(
                             "raft/tls",
                             "io.balsa.tls..",
@@ -54,59 +59,24 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                                     "org.bouncycastle..",
                                     "io.netty..")),
                     module(
-                            "raft/transport",
-                            "io.balsa.raft.transport..",
-                            List.of("raft/core", "raft/log", "raft/node", "raft/tls"),
-                            with(
-                                    "org.slf4j..",
-                                    "javax.crypto..",
-                                    "javax.net.ssl..",
-                                    "io.netty..",
-                                    "com.google..")),
-                    module(
                             "raft/transport-grpc",
                             "io.balsa.raft.grpc..",
-                            List.of(
-                                    "raft/core",
-                                    "raft/log",
-                                    "raft/node",
-                                    "raft/transport",
-                                    "raft/tls"),
+                            List.of("raft/core", "raft/raft", "raft/tls"),
                             with("io.grpc..", "io.netty..", "com.google..")),
                     module(
                             "raft/transport-http",
                             "io.balsa.raft.http..",
-                            List.of(
-                                    "raft/core",
-                                    "raft/log",
-                                    "raft/node",
-                                    "raft/transport",
-                                    "raft/tls"),
+                            List.of("raft/core", "raft/raft", "raft/tls"),
                             with("io.netty..")),
                     module(
                             "raft/micrometer",
                             "io.balsa.raft.micrometer..",
-                            List.of("raft/core", "raft/node", "raft/host"),
+                            List.of("raft/core", "raft/raft"),
                             with("io.micrometer.core..")),
-                    module(
-                            "raft/member",
-                            "io.balsa.raft.member..",
-                            List.of("raft/core", "raft/log", "raft/node", "raft/transport"),
-                            with("org.slf4j..")),
-                    module(
-                            "raft/host",
-                            "io.balsa.raft.host..",
-                            List.of(
-                                    "raft/core",
-                                    "raft/log",
-                                    "raft/node",
-                                    "raft/transport",
-                                    "raft/member"),
-                            with("org.slf4j..")),
                     module(
                             "raft/testkit",
                             "io.balsa.raft.testkit..",
-                            List.of("raft/core", "raft/log", "raft/node"),
+                            List.of("raft/core", "raft/raft"),
                             with(
                                     "org.slf4j..",
                                     "org.junit.jupiter..",
@@ -115,19 +85,13 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                     module(
                             "server/store",
                             "io.balsa.kv.store..",
-                            List.of("raft/core", "raft/log", "raft/node"),
+                            List.of("raft/core", "raft/raft"),
                             with("org.slf4j..", "org.rocksdb")),
                     module("server/api", "io.balsa.wire..", List.of(), ANY),
                     module(
                             "server/service",
                             "io.balsa.server.service..",
-                            List.of(
-                                    "raft/core",
-                                    "raft/log",
-                                    "raft/node",
-                                    "raft/transport",
-                                    "server/store",
-                                    "server/api"),
+                            List.of("raft/core", "raft/raft", "server/store", "server/api"),
                             with(
                                     "org.slf4j..",
                                     "javax.crypto..",
@@ -147,10 +111,8 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                             "io.balsa.server..",
                             List.of(
                                     "raft/core",
-                                    "raft/log",
+                                    "raft/raft",
                                     "raft/log-rocksdb",
-                                    "raft/node",
-                                    "raft/transport",
                                     "raft/transport-grpc",
                                     "raft/transport-http",
                                     "raft/micrometer",
@@ -164,7 +126,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                             "io.balsa.testkit..",
                             List.of(
                                     "raft/core",
-                                    "raft/node",
+                                    "raft/raft",
                                     "raft/testkit",
                                     "server/service",
                                     "server/app"),
@@ -179,9 +141,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                             "io.balsa.simulator..",
                             List.of(
                                     "raft/core",
-                                    "raft/log",
-                                    "raft/node",
-                                    "raft/transport",
+                                    "raft/raft",
                                     "raft/testkit",
                                     "server/store",
                                     "server/api",
@@ -201,12 +161,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                     module(
                             "integrations/junit",
                             "io.balsa.junit..",
-                            List.of(
-                                    "client",
-                                    "server/service",
-                                    "server/app",
-                                    "raft/core",
-                                    "raft/node"),
+                            List.of("client", "server/service", "server/app"),
                             with("org.junit.jupiter..")),
                     module(
                             "integrations/micrometer",
@@ -245,7 +200,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                                     "server/api",
                                     "server/store",
                                     "raft/core",
-                                    "raft/log",
+                                    "raft/raft",
                                     "raft/testkit"),
                             ANY));
 
@@ -269,7 +224,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
         return owner == null
                 ? libraries.equals(ANY)
                         || resideInAnyPackage(libraries.toArray(String[]::new)).test(type)
-                : equals(owner) || uses.contains(owner.directory);
+                : directory.equals(owner.directory) || uses.contains(owner.directory);
     }
 
     /// Null for the classes of libraries.

@@ -36,6 +36,8 @@ class ModuleDependenciesTest {
                     "integrations/bom",
                     "deploy/packages",
                     "deploy/shaded-client",
+                    "deploy/shaded-raft",
+                    "tests/raft",
                     "deploy/shaded-embedded");
 
     @ParameterizedTest

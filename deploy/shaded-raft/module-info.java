@@ -1,0 +1,41 @@
+/// The Raft library with its relocated libraries. `io.balsa.raft` is the package to start with.
+@SuppressWarnings("module") // The add-ons are compiled later.
+module io.balsa.raft {
+    requires transitive io.balsa.raft.core;
+    requires static transitive org.jspecify;
+    requires java.logging;
+    requires java.naming;
+    requires jdk.unsupported;
+    requires org.slf4j;
+
+    exports io.balsa.raft;
+    exports io.balsa.raft.spi;
+    exports io.balsa.raft.host to
+            io.balsa.raft.micrometer;
+    exports io.balsa.raft.log to
+            io.balsa.raft.rocksdb,
+            io.balsa.raft.testkit;
+    exports io.balsa.raft.log.disk to
+            io.balsa.raft.rocksdb,
+            io.balsa.raft.testkit;
+    exports io.balsa.raft.log.repair to
+            io.balsa.raft.rocksdb,
+            io.balsa.raft.testkit;
+    exports io.balsa.raft.log.segment to
+            io.balsa.raft.rocksdb,
+            io.balsa.raft.testkit;
+    exports io.balsa.raft.log.snapshot to
+            io.balsa.raft.testkit;
+    exports io.balsa.raft.log.snapshot.file to
+            io.balsa.raft.testkit;
+    exports io.balsa.raft.node to
+            io.balsa.raft.micrometer,
+            io.balsa.raft.testkit;
+    exports io.balsa.raft.node.machine to
+            io.balsa.raft.testkit;
+    exports io.balsa.raft.node.metrics to
+            io.balsa.raft.micrometer,
+            io.balsa.raft.testkit;
+    exports io.balsa.raft.node.runtime to
+            io.balsa.raft.testkit;
+}
