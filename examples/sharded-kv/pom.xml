@@ -20,7 +20,12 @@
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-unshaded</artifactId>
+      <artifactId>balsa-raft</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.rocksdb</groupId>
+      <artifactId>rocksdbjni</artifactId>
+      <classifier>${rocksdb.platform}</classifier>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>

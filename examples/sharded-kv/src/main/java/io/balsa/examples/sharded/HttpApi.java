@@ -89,7 +89,10 @@ final class HttpApi implements AutoCloseable {
         var notFound = new Response(404, "no such key\n");
         return switch (method) {
             case "GET" -> store.read(key).map(value -> new Response(200, value)).orElse(notFound);
-            case "DELETE" -> store.delete(key) ? OK : notFound;
+            case "DELETE" -> {
+                store.delete(key);
+                yield OK;
+            }
             case "PUT" -> {
                 store.put(key, body);
                 yield OK;
@@ -128,7 +131,7 @@ final class HttpApi implements AutoCloseable {
     private Response move(String body) {
         var request = MOVE.matcher(body);
         if (!request.matches()) {
-            return new Response(400, "send a body like: 16 shards to host 4\n");
+            return new Response(400, "send a body like: 4 shards to host 4\n");
         }
         var to = MemberId.of(Long.parseLong(request.group(2)));
         var moved = store.moveShards(to, Integer.parseInt(request.group(1)));

@@ -1,7 +1,5 @@
 package io.balsa.examples.sharded;
 
-import io.balsa.raft.core.ProtocolOptions;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +19,7 @@ public final class Main {
 
     public static void main(String[] words) throws IOException, InterruptedException {
         switch (words.length == 0 ? "" : words[0] + "/" + words.length) {
-            case "serve/5" -> serve(words, ProtocolOptions.PRIORITY_MAX);
+            case "serve/5" -> serve(words, 100);
             case "serve/6" -> serve(words, Integer.parseInt(words[5]));
             case "get/3" -> {
                 try (var client = new Client(ports(words[1]))) {

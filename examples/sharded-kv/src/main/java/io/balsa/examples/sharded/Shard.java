@@ -1,32 +1,40 @@
 package io.balsa.examples.sharded;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.Digesting;
-import io.balsa.raft.Snapshotting;
-import io.balsa.raft.StateDigest;
-import io.balsa.raft.StateMachine;
-import io.balsa.raft.StateView;
-import io.balsa.raft.model.EntryId;
+import io.balsa.examples.matching.machine.Command;
+import io.balsa.raft.Batching;
+import io.balsa.raft.Checkpointing;
 
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.Checkpoint;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
+
 import java.nio.ByteBuffer;
-import java.util.Collections;
-import java.util.Map;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
-/// The keys of one shard. A command is `key=value` for a put, or only the key for a deletion, in
-/// UTF-8. Its result is whether the key existed.
-final class Shard implements StateMachine<Boolean>, Snapshotting, Digesting {
-    private final SortedMap<String, String> values = new TreeMap<>();
+/// The keys of one shard, in RocksDB. A command is `key=value` for a put, or only the key for a
+/// deletion, in UTF-8. Its result is its index in the log.
+final class Shard implements Batching<Long>, Checkpointing {
+    static {
+        RocksDB.loadLibrary();
+    }
 
-    /// The sum of the hashes of all key-values.
-    private long digest;
+    /// Balsa's log has every command since the latest checkpoint.
+    private static final WriteOptions WITHOUT_LOG = new WriteOptions().setDisableWAL(true);
+
+    private static final Options OPTIONS =
+            new Options().setCreateIfMissing(true).setWriteBufferSize(4 << 20);
+
+    private @Nullable RocksDB database;
 
     static ByteBuffer put(String key, String value) {
         return UTF_8.encode(key + "=" + value);
@@ -37,68 +45,57 @@ final class Shard implements StateMachine<Boolean>, Snapshotting, Digesting {
     }
 
     @Override
-    public Boolean apply(EntryId id, ByteBuffer command) {
-        return execute(UTF_8.decode(command).toString());
-    }
-
-    private boolean execute(String command) {
-        var keyAndValue = command.split("=", 2);
-        var key = keyAndValue[0];
-        var previous = values.remove(key);
-        if (previous != null) {
-            digest -= hash(key + "=" + previous);
-        }
-        if (keyAndValue.length == 2) {
-            values.put(key, keyAndValue[1]);
-            digest += hash(command);
-        }
-        return previous != null;
-    }
-
-    @Override
-    public StateDigest stateDigest() {
-        return new StateDigest(1, digest);
-    }
-
-    /// FNV-1a, which is the same in every process and version.
-    static long hash(String text) {
-        var hash = 0xcbf29ce484222325L;
-        for (var each : text.getBytes(UTF_8)) {
-            hash = (hash ^ Byte.toUnsignedInt(each)) * 0x100000001b3L;
-        }
-        return hash;
-    }
-
-    /// A snapshot is a put for each key. Shards are small, so a copy is fast enough.
-    @Override
-    public StateView view() {
-        var copy = new TreeMap<>(values);
-        return out -> {
-            var data = new DataOutputStream(out);
-            data.writeInt(copy.size());
-            for (var entry : copy.entrySet()) {
-                var command = (entry.getKey() + "=" + entry.getValue()).getBytes(UTF_8);
-                data.writeInt(command.length);
-                data.write(command);
+    public List<Long> applyAll(List<Command> commands) throws RocksDBException {
+        var results = new ArrayList<Long>();
+        try (var batch = new WriteBatch()) {
+            for (var command : commands) {
+                var keyAndValue = UTF_8.decode(command.bytes()).toString().split("=", 2);
+                var key = keyAndValue[0].getBytes(UTF_8);
+                if (keyAndValue.length == 2) {
+                    batch.put(key, keyAndValue[1].getBytes(UTF_8));
+                } else {
+                    batch.delete(key);
+                }
+                results.add(command.id().index());
             }
-        };
+            database().write(WITHOUT_LOG, batch);
+        }
+        return results;
     }
 
     @Override
-    public void restore(InputStream in) throws IOException {
-        values.clear();
-        digest = 0;
-        var data = new DataInputStream(in);
-        for (var left = data.readInt(); left > 0; left--) {
-            execute(new String(data.readNBytes(data.readInt()), UTF_8));
+    public void open(Path directory) throws RocksDBException {
+        database = RocksDB.open(OPTIONS, directory.toString());
+    }
+
+    @Override
+    public void checkpoint(Path directory) throws RocksDBException {
+        try (var checkpoint = Checkpoint.create(database())) {
+            checkpoint.createCheckpoint(directory.toString());
         }
     }
 
-    Optional<String> value(String key) {
-        return Optional.ofNullable(values.get(key));
+    @Override
+    public void close() {
+        database().close();
     }
 
-    Map<String, String> values() {
-        return Collections.unmodifiableMap(values);
+    @Override
+    public boolean isImmutable(String file) {
+        return file.endsWith(".sst");
+    }
+
+    @Override
+    public boolean isStorageFault(Throwable thrown) {
+        return thrown instanceof RocksDBException;
+    }
+
+    Optional<String> value(String key) throws RocksDBException {
+        return Optional.ofNullable(database().get(key.getBytes(UTF_8)))
+                .map(bytes -> new String(bytes, UTF_8));
+    }
+
+    private RocksDB database() {
+        return requireNonNull(database, "the shard is open");
     }
 }

@@ -23,12 +23,12 @@ import java.util.concurrent.ConcurrentHashMap;
 /// them on virtual threads.
 final class ShardedStore implements AutoCloseable {
     /// Fixed for the life of the store, because it determines the shard of every key.
-    static final int SHARDS = 64;
+    static final int SHARDS = 16;
 
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(30);
 
     private final Shards shards = new Shards();
-    private final RaftHost<Boolean> host;
+    private final RaftHost<Long> host;
 
     /// This host has no replica of a key's shard.
     static final class NotHereException extends RuntimeException {
@@ -40,7 +40,7 @@ final class ShardedStore implements AutoCloseable {
     }
 
     /// The state machines of the running replicas.
-    private static final class Shards implements StateMachines<Boolean> {
+    private static final class Shards implements StateMachines<Long> {
         private final Map<GroupId, Shard> running = new ConcurrentHashMap<>();
 
         @Override
@@ -51,7 +51,7 @@ final class ShardedStore implements AutoCloseable {
         }
 
         @Override
-        public void close(GroupId group, StateMachine<Boolean> shard) {
+        public void close(GroupId group, StateMachine<Long> shard) {
             running.remove(group, shard);
         }
 
@@ -64,7 +64,6 @@ final class ShardedStore implements AutoCloseable {
     /// @param hosts this host and the others, as `1=host:port,2=host:port`
     /// @param priority from 0 to 100; leaders move to the hosts with the highest
     ShardedStore(long id, String hosts, Path directory, int priority) throws IOException {
-
         host =
                 RaftHost.of(shards)
                         .id(id)
@@ -74,7 +73,7 @@ final class ShardedStore implements AutoCloseable {
                         .open();
     }
 
-    RaftHost<Boolean> host() {
+    RaftHost<Long> host() {
         return host;
     }
 
@@ -115,16 +114,15 @@ final class ShardedStore implements AutoCloseable {
     }
 
     static GroupId shardOf(String key) {
-        return new GroupId(1 + (Shard.hash(key) >>> Integer.SIZE) % SHARDS);
+        return new GroupId(1 + Math.floorMod(key.hashCode(), SHARDS));
     }
 
     void put(String key, String value) {
         node(shardOf(key)).propose(Shard.put(key, value)).join();
     }
 
-    /// Returns whether the key existed.
-    boolean delete(String key) {
-        return node(shardOf(key)).propose(Shard.delete(key)).join().result();
+    void delete(String key) {
+        node(shardOf(key)).propose(Shard.delete(key)).join();
     }
 
     Optional<String> read(String key) {
@@ -132,7 +130,7 @@ final class ShardedStore implements AutoCloseable {
         return node(group).read(Consistency.LINEARIZABLE, () -> shards.of(group).value(key)).join();
     }
 
-    private RaftNode<Boolean> node(GroupId group) {
+    private RaftNode<Long> node(GroupId group) {
         return host.node(group).orElseThrow(() -> new NotHereException(group));
     }
 

@@ -120,10 +120,9 @@ class ShardedStoreIT {
         for (var id = 1; id <= 3; id++) {
             assertThat(request(id, "POST", "/hosts/4", "127.0.0.1:" + peerPorts.get(3)))
                     .isEqualTo("200 ok");
-            assertThat(request(id, "POST", "/move", "16 shards to host 4"))
-                    .isEqualTo("200 moved 16");
+            assertThat(request(id, "POST", "/move", "4 shards to host 4")).isEqualTo("200 moved 4");
         }
-        assertThat(request(4, "GET", "/status", "")).contains("groups=48,");
+        assertThat(request(4, "GET", "/status", "")).contains("groups=12,");
         assertThat(request(1, "POST", "/drain", "")).isEqualTo("200 ok");
         stop(1);
     }

@@ -1,0 +1,164 @@
+package io.balsa.examples.sharded;
+
+import static io.balsa.raft.testkit.contract.Polling.until;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.balsa.raft.Consistency;
+import io.balsa.raft.RaftMember;
+import io.balsa.raft.testkit.network.FreePorts;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+
+/// A shard whose files are damaged heals without an operator.
+class HealingIT {
+    private static final int KEYS = 60;
+
+    private final List<Integer> ports = FreePorts.choose(3);
+    private final Map<Integer, RaftMember<Long>> members = new HashMap<>();
+    private final Map<Integer, Shard> shards = new HashMap<>();
+
+    @TempDir private Path directory;
+
+    enum Damage {
+        FLIPPED_BIT,
+        LOST_STATE,
+        LOST_CHECKPOINTS,
+        LOST_EVERYTHING
+    }
+
+    private void start(int id) throws IOException {
+        shards.put(id, new Shard());
+        var member =
+                RaftMember.of(shards.get(id))
+                        .id(id)
+                        .initialMembers(
+                                "1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d"
+                                        .formatted(ports.toArray()))
+                        .dataDirectory(directory.resolve("member-" + id))
+                        .retainLog(0, 0)
+                        .start();
+        members.put(id, member);
+    }
+
+    /// Member 3 has a third of the keys in each of two checkpoints, and the rest in its log.
+    @BeforeEach
+    void startAndWrite() throws IOException {
+        for (var id = 1; id <= 3; id++) {
+            start(id);
+        }
+        for (var key = 0; key < KEYS; key++) {
+            members.get(3).propose(Shard.put("key-" + key, "value-" + key)).join();
+            if (key == KEYS / 3 || key == 2 * KEYS / 3) {
+                members.get(3).trigger().snapshot().join();
+            }
+        }
+    }
+
+    @AfterEach
+    void stopAll() {
+        members.values().forEach(RaftMember::close);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "FLIPPED_BIT, true",
+        "FLIPPED_BIT, false",
+        "LOST_STATE, true",
+        "LOST_STATE, false",
+        "LOST_CHECKPOINTS, true",
+        "LOST_CHECKPOINTS, false",
+        "LOST_EVERYTHING, true",
+        "LOST_EVERYTHING, false"
+    })
+    void healsAfter(Damage damage, boolean isRunning) throws IOException {
+        if (!isRunning) {
+            members.get(3).close();
+        }
+        var files = directory.resolve("member-3/machine");
+        switch (damage) {
+            case FLIPPED_BIT -> flipABitOfEachTable(files.resolve("state"));
+            case LOST_STATE -> delete(files.resolve("state"));
+            case LOST_CHECKPOINTS -> delete(files.resolve("blobs"));
+            case LOST_EVERYTHING -> delete(files);
+        }
+        if (!isRunning) {
+            start(3);
+        }
+
+        assertIsHealthy();
+        members.get(3).close();
+        start(3);
+        assertIsHealthy();
+    }
+
+    private void assertIsHealthy() {
+        var member = members.get(3);
+        until(
+                "member 3 takes a snapshot",
+                () ->
+                        succeeds(() -> {
+                            member.propose(Shard.put("more", "")).join();
+                            member.trigger().snapshot().join();
+                        }));
+        for (var key = 0; key < KEYS; key++) {
+            var name = "key-" + key;
+            until("member 3 reads", () -> succeeds(() -> read(name)));
+            assertThat(read(name)).contains("value-" + key);
+        }
+    }
+
+    private Optional<String> read(String key) {
+        return members.get(3).read(Consistency.LINEARIZABLE, () -> shards.get(3).value(key)).join();
+    }
+
+    private boolean succeeds(Runnable request) {
+        assertThat(members.get(3).termination()).isNotDone();
+        try {
+            request.run();
+            return true;
+        } catch (CompletionException failure) {
+            return false;
+        }
+    }
+
+    /// The checkpoints have links to the same files, and are damaged too.
+    private static void flipABitOfEachTable(Path state) throws IOException {
+        try (var tables = Files.newDirectoryStream(state, "*.sst")) {
+            for (var table : tables) {
+                try (var file = FileChannel.open(table, READ, WRITE)) {
+                    var octet = ByteBuffer.allocate(1);
+                    file.read(octet, 20);
+                    file.write(octet.put(0, (byte) (octet.get(0) ^ 1)).rewind(), 20);
+                }
+            }
+        }
+    }
+
+    private static void delete(Path tree) throws IOException {
+        try (var paths = Files.walk(tree)) {
+            for (var path : paths.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
+            }
+        }
+    }
+}
