@@ -106,7 +106,7 @@ public final class RaftHostBuilder<R> extends HostBuilder<RaftHostBuilder<R>> {
         var resources = new OpenResources();
         try {
             return open(ReplicaIds.checkHost(requireId()), resources);
-        } catch (IOException | RuntimeException failure) {
+        } catch (IOException | RuntimeException | Error failure) {
             resources.close();
             throw failure;
         }
@@ -132,7 +132,7 @@ public final class RaftHostBuilder<R> extends HostBuilder<RaftHostBuilder<R>> {
                 new HostSetup.Environment(
                         network.runtime(),
                         new Directories(directory),
-                        SharedLog.SEGMENT_BYTES,
+                        segmentBytes(),
                         network.transport(),
                         new SplittableRandom(),
                         resources);
@@ -145,6 +145,11 @@ public final class RaftHostBuilder<R> extends HostBuilder<RaftHostBuilder<R>> {
                         environment,
                         machines,
                         this::customize));
+    }
+
+    /// The log's files include a reserve and a spare segment, which must not exceed a small budget.
+    private int segmentBytes() {
+        return Math.clamp(Long.highestOneBit(logBytesMax / 16), 64 << 10, SharedLog.SEGMENT_BYTES);
     }
 
     private record Directories(DataDirectory root) implements HostDisk {

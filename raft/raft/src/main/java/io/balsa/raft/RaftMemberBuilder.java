@@ -122,7 +122,7 @@ public final class RaftMemberBuilder<R> extends HostBuilder<RaftMemberBuilder<R>
                 resources.close();
             }
             return node;
-        } catch (IOException | RuntimeException failure) {
+        } catch (IOException | RuntimeException | Error failure) {
             resources.close();
             throw failure;
         }

@@ -803,7 +803,6 @@ public final class Applier<R> {
         }
 
         private void checkNotStopping() throws IOException {
-            Callbacks.clearInterrupt();
             if (isLate != null) {
                 throw new IOException("the member is stopping");
             }

@@ -20,6 +20,8 @@ import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.StateFiles;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.File;
 import java.io.IOException;
@@ -38,9 +40,10 @@ import java.util.function.Consumer;
 ///
 /// A method that changes the state leaves it unknown if it fails. So that is a
 /// [Machine.StorageFault] if the state machine says so, and otherwise stops the member. A method
-/// that only copies the state may fail and be repeated: its checked exceptions become
-/// [IOException]s.
+/// that only copies the state may fail and be repeated: its exceptions become [IOException]s.
 final class GuardedMachine<R> implements Machine<R> {
+    private static final Logger LOG = LoggerFactory.getLogger(StateMachine.class);
+
     private final StateMachine<R> machine;
     private final @Nullable Snapshotting snapshots;
     private final @Nullable Checkpoints checkpoints;
@@ -76,7 +79,9 @@ final class GuardedMachine<R> implements Machine<R> {
     }
 
     private static Incremental.Merger guarded(Incremental.Merger merger) {
-        return (snapshot, out) -> Callbacks.runIo("merge", () -> merger.merge(snapshot, out));
+        return (snapshot, out) ->
+                Callbacks.runIo(
+                        "merge", () -> merger.merge(() -> Callbacks.shield(snapshot.get()), out));
     }
 
     // ---- Changes of the state ----
@@ -153,7 +158,7 @@ final class GuardedMachine<R> implements Machine<R> {
                     "this state machine does not support snapshots and cannot be restored from one");
         }
         try {
-            Callbacks.run("restore", () -> snapshots.restore(in));
+            Callbacks.run("restore", () -> snapshots.restore(Callbacks.shield(in)));
         } catch (Callbacks.Failure failure) {
             if (failure.thrown() instanceof IOException thrown && !isStorageFault(thrown)) {
                 throw thrown;
@@ -254,6 +259,15 @@ final class GuardedMachine<R> implements Machine<R> {
         return command;
     }
 
+    /// For calls after the work is done, which an exception does not undo.
+    private static void release(String name, Callbacks.Action code) {
+        try {
+            Callbacks.run(name, code);
+        } catch (Callbacks.Failure failure) {
+            LOG.warn("{}", failure.getMessage(), failure.thrown());
+        }
+    }
+
     private record GuardedView(StateView view) implements StateView {
         @Override
         public void writeTo(OutputStream out) throws IOException {
@@ -262,19 +276,20 @@ final class GuardedMachine<R> implements Machine<R> {
 
         @Override
         public void onStored() {
-            Callbacks.run("onStored", view::onStored);
+            release("onStored", view::onStored);
         }
 
         @Override
         public void close() {
-            Callbacks.run("close", view::close);
+            release("close", view::close);
         }
     }
 
     private record GuardedFiles(StateFiles files) implements StateFiles {
         @Override
         public Outgoing open(EntryId last, InputStream snapshot) throws IOException {
-            var outgoing = Callbacks.callIo("open", () -> files.open(last, snapshot));
+            var outgoing =
+                    Callbacks.callIo("open", () -> files.open(last, Callbacks.shield(snapshot)));
             return new Outgoing() {
                 @Override
                 public List<File> files() {
@@ -288,7 +303,7 @@ final class GuardedMachine<R> implements Machine<R> {
 
                 @Override
                 public void close() {
-                    Callbacks.run("close", outgoing::close);
+                    release("close", outgoing::close);
                 }
             };
         }
@@ -319,7 +334,7 @@ final class GuardedMachine<R> implements Machine<R> {
 
                 @Override
                 public void close() {
-                    Callbacks.run("close", incoming::close);
+                    release("close", incoming::close);
                 }
             };
         }

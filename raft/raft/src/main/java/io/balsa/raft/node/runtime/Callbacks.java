@@ -3,7 +3,9 @@ package io.balsa.raft.node.runtime;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -61,15 +63,15 @@ public final class Callbacks {
                 });
     }
 
-    /// Like [#call], for work that is repeated if it fails. A checked exception becomes an
-    /// [IOException]; an unchecked one is a bug, and is passed on.
+    /// Like [#call], for work that is repeated if it fails. Every exception becomes an
+    /// [IOException]; an [Error] is passed on.
     public static <T> T callIo(String name, Callable<T> code) throws IOException {
         try {
             return call(name, code);
         } catch (Failure failure) {
             switch (failure.thrown()) {
                 case IOException thrown -> throw thrown;
-                case RuntimeException thrown -> throw thrown;
+
                 case Error thrown -> throw thrown;
                 default -> throw new IOException(failure.getMessage(), failure.thrown());
             }
@@ -88,6 +90,29 @@ public final class Callbacks {
     /// Also for the callbacks of futures, which run within the future's own methods.
     public static void clearInterrupt() {
         Thread.interrupted();
+    }
+
+    /// A stream for application code to read, whose interrupt would close the file behind `in`.
+    public static InputStream shield(InputStream in) {
+        return new FilterInputStream(in) {
+            @Override
+            public int read() throws IOException {
+                clearInterrupt();
+                return in.read();
+            }
+
+            @Override
+            public int read(byte[] target, int offset, int length) throws IOException {
+                clearInterrupt();
+                return in.read(target, offset, length);
+            }
+
+            @Override
+            public long skip(long bytes) throws IOException {
+                clearInterrupt();
+                return in.skip(bytes);
+            }
+        };
     }
 
     /// Runs code that may never return on another thread.
