@@ -130,6 +130,7 @@
     <junit.version>6.1.3</junit.version>
     <lincheck.version>3.7</lincheck.version>
     <logback.version>1.6.6</logback.version>
+    <lucene.version>10.3.2</lucene.version>
     <micrometer.version>1.17.2</micrometer.version>
     <microprofile-config.version>3.1</microprofile-config.version>
     <netty.version>4.2.18.Final</netty.version>
@@ -936,11 +937,23 @@
       <modules>
         <module>tests/raft</module>
         <module>tests/integration</module>
+        <module>tests/windows</module>
         <module>tests/scenarios</module>
         <module>tests/api</module>
         <module>tests/simulation</module>
         <module>tests/report</module>
       </modules>
+    </profile>
+    <profile>
+      <id>windows</id>
+      <activation>
+        <os>
+          <family>windows</family>
+        </os>
+      </activation>
+      <properties>
+        <rocksdb.platform>win64</rocksdb.platform>
+      </properties>
     </profile>
     <profile>
       <id>macos</id>

@@ -38,6 +38,7 @@ class ModuleDependenciesTest {
                     "deploy/shaded-client",
                     "deploy/shaded-raft",
                     "tests/raft",
+                    "tests/windows",
                     "deploy/shaded-embedded");
 
     @ParameterizedTest

@@ -1,5 +1,7 @@
 package io.balsa.raft.rocksdb;
 
+import io.balsa.raft.log.disk.FileDisk;
+
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 
@@ -57,11 +59,11 @@ public final class RocksLibrary {
     }
 
     /// Best effort: Windows does not delete a library that is loaded.
-    private static void delete(Path directory) throws IOException {
-        try (var files = Files.list(directory)) {
-            if (files.allMatch(file -> file.toFile().delete())) {
-                Files.delete(directory);
-            }
+    private static void delete(Path directory) {
+        try {
+            FileDisk.deleteDirectory(directory);
+        } catch (IOException ignored) {
+            // It stays in the temporary directory.
         }
     }
 }

@@ -175,7 +175,7 @@ class RaftMetersTest {
         try (var _ = start(TWO, null)) {
             node.membership().addLearner(TWO, "nowhere", false).join();
             node.membership().awaitCaughtUp(TWO, 0, LONG).join();
-            node.await().until("the gauges", _ -> isShown(TWO), LONG).join();
+            node.await().onLoop("the gauges", _ -> isShown(TWO), LONG).join();
 
             node.await().until("it counts", state -> counts(state, TWO), LONG).join();
             assertThat(ofFollower("raft.follower.counts", TWO)).isEqualTo(1);

@@ -231,7 +231,7 @@ class DivergenceTest {
 
     private static void awaitDivergence(Node<Integer> node) {
         node.await()
-                .until(
+                .onLoop(
                         "a divergence",
                         _ -> node.counters().of(RaftCounter.DIVERGENCES) > 0,
                         LocalGroup.LONG)

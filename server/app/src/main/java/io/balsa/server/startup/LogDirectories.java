@@ -3,6 +3,7 @@ package io.balsa.server.startup;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
 import io.balsa.raft.log.disk.DataDirectory;
+import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.SegmentFiles;
@@ -63,7 +64,7 @@ public final class LogDirectories {
     }
 
     /// The files of a segmented log.
-    public FileDisk segments() throws IOException {
+    public Disk segments() throws IOException {
         return FileDisk.open(claim(LogKind.SEGMENTED));
     }
 

@@ -14,7 +14,7 @@ import io.balsa.kv.store.files.RevisionFileReport;
 import io.balsa.kv.store.snapshot.StateRestoration;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.disk.DataDirectory;
-import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
@@ -59,8 +59,7 @@ public final class DataCommand {
     @Spec private CommandSpec spec = CommandSpec.create();
 
     /// The open directories of a member.
-    record Disks(
-            DataDirectory directory, LogDirectories logs, FileDisk snapshots, FileDisk revisions)
+    record Disks(DataDirectory directory, LogDirectories logs, Disk snapshots, Disk revisions)
             implements AutoCloseable {
         static Disks open(Path path) throws IOException {
             return of(DataDirectory.openExisting(StoppedMembers.root(path)));

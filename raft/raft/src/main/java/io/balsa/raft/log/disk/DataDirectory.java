@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.DSYNC;
-import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static java.util.Objects.requireNonNull;
@@ -12,14 +11,9 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.spi.CorruptLogException;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +31,6 @@ import java.util.concurrent.ConcurrentHashMap;
 ///     FORMAT    format version, cluster, member and group, as text
 ///     …         one subdirectory for each Disk
 public final class DataDirectory implements AutoCloseable {
-    private static final String LOCK = "LOCK";
     private static final String FORMAT = "FORMAT";
     private static final String UNFINISHED_FORMAT = "FORMAT.new";
     private static final String DISCARDED = "FORMAT.discarded";
@@ -45,7 +38,7 @@ public final class DataDirectory implements AutoCloseable {
     private static final long FIRST_GROUP = 1;
 
     private final Path root;
-    private final FileChannel lockFile;
+    private final DirectoryLock lockFile;
 
     /// Whether this open created the FORMAT file.
     private final boolean isNew;
@@ -54,7 +47,7 @@ public final class DataDirectory implements AutoCloseable {
 
     private final Set<String> disks = ConcurrentHashMap.newKeySet();
 
-    private DataDirectory(Path root, FileChannel lockFile, boolean isNew) {
+    private DataDirectory(Path root, DirectoryLock lockFile, boolean isNew) {
         this.root = root;
         this.lockFile = lockFile;
         this.isNew = isNew;
@@ -80,7 +73,7 @@ public final class DataDirectory implements AutoCloseable {
         var path = root.toAbsolutePath().normalize();
         FileDisk.createDirectory(path);
         rejectUnknownFiles(path);
-        var lockFile = lock(path);
+        var lockFile = DirectoryLock.acquire(path);
         try {
             var expected = new Identity(Identity.VERSION, clusterId, member.value(), group);
             var isNew = !Files.exists(path.resolve(FORMAT));
@@ -122,7 +115,8 @@ public final class DataDirectory implements AutoCloseable {
     ///
     /// @throws IOException when it is in use
     public static DataDirectory openUnchecked(Path root) throws IOException {
-        return new DataDirectory(root.toAbsolutePath().normalize(), lock(root), false);
+        return new DataDirectory(
+                root.toAbsolutePath().normalize(), DirectoryLock.acquire(root), false);
     }
 
     /// Whether a member has ever used `root` as its data directory.
@@ -169,7 +163,7 @@ public final class DataDirectory implements AutoCloseable {
     ///
     /// @throws IOException when it is in use
     public static void discard(Path root, List<String> names) throws IOException {
-        try (var unused = lock(root)) {
+        try (var unused = DirectoryLock.acquire(root)) {
             if (exists(root)) {
                 FileDisk.rename(root.resolve(FORMAT), root.resolve(DISCARDED));
             }
@@ -196,7 +190,7 @@ public final class DataDirectory implements AutoCloseable {
 
     private static boolean isIgnored(String name) {
         return name.startsWith(".")
-                || List.of(LOCK, UNFINISHED_FORMAT, "lost+found").contains(name);
+                || List.of(DirectoryLock.FILE, UNFINISHED_FORMAT, "lost+found").contains(name);
     }
 
     /// Creates the content of a data directory.
@@ -218,7 +212,7 @@ public final class DataDirectory implements AutoCloseable {
         var isNew = !Files.exists(path);
         FileDisk.createDirectory(path);
         checkCanCreate(path);
-        var lock = lock(path);
+        var lock = DirectoryLock.acquire(path);
         try {
             checkCanCreate(path);
             FileDisk.deleteDirectory(unfinished);
@@ -245,7 +239,7 @@ public final class DataDirectory implements AutoCloseable {
         if (!isUnfinished(root)) {
             return;
         }
-        try (var unused = lock(root)) {
+        try (var unused = DirectoryLock.acquire(root)) {
             if (isUnfinished(root)) {
                 for (var file : content(root)) {
                     if (!file.endsWith(UNFINISHED)) {
@@ -280,38 +274,6 @@ public final class DataDirectory implements AutoCloseable {
         }
         FileDisk.rename(unfinished.resolve(FORMAT), path.resolve(FORMAT));
         FileDisk.deleteDirectory(unfinished);
-    }
-
-    private static FileChannel lock(Path path) throws IOException {
-        var file = FileChannel.open(path.resolve(LOCK), CREATE, READ, WRITE);
-        try {
-            if (tryLock(file) == null) {
-                throw new IOException(
-                        "%s is in use by %s: stop it first, or use another directory"
-                                .formatted(path, holder(file)));
-            }
-            file.truncate(0);
-            file.write(UTF_8.encode(ProcessHandle.current().pid() + "\n"), 0);
-            return file;
-        } catch (IOException | RuntimeException failure) {
-            file.close();
-            throw failure;
-        }
-    }
-
-    private static @Nullable FileLock tryLock(FileChannel file) throws IOException {
-        try {
-            return file.tryLock();
-        } catch (OverlappingFileLockException e) {
-            return null; // By this process.
-        }
-    }
-
-    private static String holder(FileChannel file) throws IOException {
-        var bytes = ByteBuffer.allocate(32);
-        file.read(bytes, 0);
-        var text = UTF_8.decode(bytes.flip()).toString().strip();
-        return text.isEmpty() ? "another process" : "process " + text;
     }
 
     private static void checkVersion(Path path, Identity found) throws IOException {
@@ -367,7 +329,7 @@ public final class DataDirectory implements AutoCloseable {
     /// one would delete the unfinished files of the first.
     ///
     /// @throws IllegalStateException when it was already opened
-    public FileDisk disk(String name) throws IOException {
+    public Disk disk(String name) throws IOException {
         if (!disks.add(name)) {
             throw new IllegalStateException(
                     ("the disk \"%s\" in %s is already open: close the data directory"

@@ -72,7 +72,7 @@ final class DirectFile implements DiskFile {
     /// A channel that bypasses the cache, for buffers from [DiskFile#pages(int)]. Null if that is
     /// not possible.
     static @Nullable FileChannel channel(Path path, OpenOption... options) throws IOException {
-        if (DIRECT == null) {
+        if (DIRECT == null || !FileDisk.hasDurableWrites(path)) {
             return null;
         }
         var all = new HashSet<>(List.of(options));

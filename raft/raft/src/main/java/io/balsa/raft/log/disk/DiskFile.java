@@ -1,11 +1,12 @@
 package io.balsa.raft.log.disk;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /// An open file of a [Disk]. Writes are durable when they return, so there is no fsync to forget.
 /// Reads may run concurrently with a write.
-public interface DiskFile extends AutoCloseable {
+public interface DiskFile extends Closeable {
     /// Its name on the disk.
     String name();
 

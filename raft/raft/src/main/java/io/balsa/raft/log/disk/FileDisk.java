@@ -25,6 +25,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A [Disk] on a directory of the file system.
 ///
@@ -34,7 +35,7 @@ import java.util.Set;
 /// use these files: the JDK closes a channel when its reader or writer is interrupted.
 public final class FileDisk implements Disk {
     /// The suffix of a file that is still being filled. Such files are deleted after a crash.
-    private static final String UNFINISHED = ".part";
+    static final String UNFINISHED = ".part";
 
     private static final String SPARE = "spare" + UNFINISHED;
 
@@ -52,8 +53,9 @@ public final class FileDisk implements Disk {
     ///
     /// The directory and the names in it are durable when this returns. A process that was killed
     /// may have left them in the page cache only, where they look no different.
-    public static FileDisk open(Path directory) throws IOException {
-        createDirectory(directory.toAbsolutePath());
+    public static Disk open(Path path) throws IOException {
+        var directory = path.toAbsolutePath();
+        createDirectory(directory);
         syncWithParent(directory);
         var disk = new FileDisk(directory);
         for (var name : disk.names()) {
@@ -61,7 +63,27 @@ public final class FileDisk implements Disk {
                 Files.deleteIfExists(directory.resolve(name));
             }
         }
-        return disk;
+        return isPosix(directory) ? disk : new WindowsDisk(disk, directory);
+    }
+
+    /// Asks the file system and not the file store, which the JVM cannot identify in a chroot.
+    private static boolean isPosix(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
+    /// Whether a write with `O_DSYNC` is durable. On macOS it may still be in the drive's cache,
+    /// which only `FileChannel.force` flushes.
+    static boolean hasDurableWrites(Path path) {
+        return isPosix(path) && System.getProperty("os.name").equals("Linux");
+    }
+
+    /// Gives an immutable file a second name, or copies it if the file system cannot.
+    public static void link(Path link, Path existing) throws IOException {
+        try {
+            Files.createLink(link, existing);
+        } catch (UnsupportedOperationException | FileSystemException noLinks) {
+            Files.copy(existing, link);
+        }
     }
 
     /// Creates a directory and its parents, durably.
@@ -78,7 +100,7 @@ public final class FileDisk implements Disk {
     /// Opens any file for reading only, such as a backup in a directory that is not writable.
     public static DiskFile openReadOnly(Path file) throws IOException {
         var channel = FileChannel.open(file, READ);
-        return new OpenFile(String.valueOf(file.getFileName()), channel, channel.size());
+        return new OpenFile(String.valueOf(file.getFileName()), channel, channel.size(), false);
     }
 
     /// Writes the content of a file.
@@ -109,8 +131,7 @@ public final class FileDisk implements Disk {
     }
 
     private static FileAttribute<?>[] forOwner(Path directory, String permissions) {
-        // Not the file store: in a chroot, the JVM cannot identify it.
-        return directory.getFileSystem().supportedFileAttributeViews().contains("posix")
+        return isPosix(directory)
                 ? new FileAttribute<?>[] {
                     PosixFilePermissions.asFileAttribute(
                             PosixFilePermissions.fromString(permissions))
@@ -127,7 +148,7 @@ public final class FileDisk implements Disk {
     @Override
     public DiskFile open(String name) throws IOException {
         var channel = FileChannel.open(path(name), READ, WRITE, DSYNC);
-        return new OpenFile(name, channel, channel.size());
+        return new OpenFile(name, channel, channel.size(), !hasDurableWrites(directory));
     }
 
     @Override
@@ -187,7 +208,8 @@ public final class FileDisk implements Disk {
                         ? known.getReason()
                         : failure.getMessage();
         return reason != null
-                && (reason.contains("No space left") || reason.contains("quota exceeded"));
+                && Stream.of("No space left", "quota exceeded", "not enough space on the disk")
+                        .anyMatch(reason::contains);
     }
 
     private DiskFullException full(String name, long bytes) {
@@ -253,8 +275,8 @@ public final class FileDisk implements Disk {
     }
 
     private Path path(String name) {
-        var path = directory.resolve(name).normalize();
-        if (!directory.equals(path.getParent())) {
+        var path = directory.resolve(name);
+        if (!directory.equals(path.getParent()) || name.equals(".") || name.equals("..")) {
             throw new IllegalArgumentException("a file name must not contain a path, got " + name);
         }
         return path;
@@ -272,8 +294,12 @@ public final class FileDisk implements Disk {
         Files.deleteIfExists(directory);
     }
 
-    /// Fsyncs a directory, which makes its file names durable.
+    /// Fsyncs a directory, which makes its file names durable. Windows cannot open a directory;
+    /// there, NTFS makes them durable with the next fsync of a file.
     public static void sync(Path directory) throws IOException {
+        if (!isPosix(directory)) {
+            return;
+        }
         try (var channel = FileChannel.open(directory, READ)) {
             channel.force(true);
         }
@@ -294,7 +320,8 @@ public final class FileDisk implements Disk {
     }
 
     /// The size of a file never changes, so it is read once.
-    private record OpenFile(String name, FileChannel channel, long size) implements DiskFile {
+    private record OpenFile(String name, FileChannel channel, long size, boolean forcesWrites)
+            implements DiskFile {
 
         @Override
         public void write(long position, ByteBuffer source) throws IOException {
@@ -305,6 +332,9 @@ public final class FileDisk implements Disk {
             var place = position;
             while (source.hasRemaining()) {
                 place += channel.write(source, place);
+            }
+            if (forcesWrites) {
+                channel.force(false);
             }
         }
 

@@ -1,5 +1,6 @@
 package io.balsa.raft.log.disk;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -8,7 +9,7 @@ import java.nio.ByteBuffer;
 ///
 /// After a crash, everything up to the last fsync is intact. What follows may be truncated at any
 /// byte, and any of its sectors may be zero. Append in large chunks, because nothing is buffered.
-public interface GrowingFile extends AutoCloseable {
+public interface GrowingFile extends Closeable {
     String name();
 
     /// The size, including data that is not durable yet.

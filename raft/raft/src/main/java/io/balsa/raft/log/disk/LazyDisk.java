@@ -12,14 +12,14 @@ import java.util.List;
 /// A [FileDisk] whose directory is created with its first file. Until then, it costs no fsync.
 final class LazyDisk implements Disk {
     private final Path directory;
-    private volatile @Nullable FileDisk disk;
+    private volatile @Nullable Disk disk;
 
     LazyDisk(Path directory) throws IOException {
         this.directory = directory;
         disk = Files.isDirectory(directory) ? FileDisk.open(directory) : null;
     }
 
-    private synchronized FileDisk created() throws IOException {
+    private synchronized Disk created() throws IOException {
         var opened = disk;
         if (opened == null) {
             try {
@@ -64,7 +64,7 @@ final class LazyDisk implements Disk {
     }
 
     @Override
-    public boolean exists(String name) {
+    public boolean exists(String name) throws IOException {
         var opened = disk;
         return opened != null && opened.exists(name);
     }

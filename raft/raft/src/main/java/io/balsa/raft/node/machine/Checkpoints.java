@@ -44,7 +44,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
@@ -161,7 +160,7 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
             }
             Files.createDirectories(target.getParent());
             if (immutable.contains(item)) {
-                link(target, pathOf(item.blob.name()));
+                FileDisk.link(target, pathOf(item.blob.name()));
                 known.put(item.path, item.blob);
             } else {
                 Files.copy(pathOf(item.blob.name()), target);
@@ -170,14 +169,6 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
         var restored = items.stream().map(Item::blob).distinct().toList();
         if (!restored.isEmpty() && restored.equals(offer())) {
             retain(restored, false);
-        }
-    }
-
-    private static void link(Path link, Path existing) throws IOException {
-        try {
-            Files.createLink(link, existing);
-        } catch (UnsupportedOperationException | FileSystemException noLinks) {
-            Files.copy(existing, link);
         }
     }
 

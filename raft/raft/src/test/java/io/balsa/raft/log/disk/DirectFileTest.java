@@ -29,7 +29,7 @@ class DirectFileTest {
     private static final byte JUNK = 0x55;
 
     @TempDir private Path directory;
-    private FileDisk disk;
+    private Disk disk;
 
     @BeforeEach
     void open() throws IOException {

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 
 class FileDiskTest {
     @TempDir private Path temporary;
-    private FileDisk disk;
+    private Disk disk;
 
     @BeforeEach
     void open() throws IOException {
@@ -151,5 +151,14 @@ class FileDiskTest {
         var content = ByteBuffer.allocate(1);
         file.read(0, content);
         return content.get(0);
+    }
+
+    @Test
+    void opensAPathThatIsNotNormalized(@TempDir Path root) throws IOException {
+        var opened = FileDisk.open(root.resolve("./x"));
+
+        opened.create("file", 10).close();
+
+        assertThat(root.resolve("x/file")).hasSize(10);
     }
 }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -89,7 +90,15 @@ public final class LogLocation {
     private static void link(DataDirectory directory, Path location) throws IOException {
         var unfinished = directory.path().resolve(UNFINISHED_LINK);
         Files.deleteIfExists(unfinished);
-        Files.createSymbolicLink(unfinished, location);
+        try {
+            Files.createSymbolicLink(unfinished, location);
+        } catch (FileSystemException failure) {
+            throw new IOException(
+                    ("storage.log_dir needs a symbolic link in the data directory, which Windows"
+                                    + " permits only in Developer Mode: %s")
+                            .formatted(failure.getMessage()),
+                    failure);
+        }
         FileDisk.rename(unfinished, directory.path().resolve(LINK));
     }
 
