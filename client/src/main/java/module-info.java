@@ -21,6 +21,9 @@ module io.balsa.client {
     exports io.balsa.client.admin;
     exports io.balsa.client.recipes;
     exports io.balsa.client.users;
+    exports io.balsa.client.call to
+            io.balsa.embedded,
+            io.balsa.simulator;
     exports io.balsa.client.internal to
             io.balsa.embedded,
             io.balsa.simulator;

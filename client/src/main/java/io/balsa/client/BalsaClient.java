@@ -5,19 +5,17 @@ import io.balsa.client.admin.AsyncAdmin;
 import io.balsa.client.admin.AsyncMaintenance;
 import io.balsa.client.admin.Maintenance;
 import io.balsa.client.call.CallContext;
+import io.balsa.client.call.Clients;
 import io.balsa.client.call.DefaultClientRuntime;
 import io.balsa.client.call.ExactlyOnceWriter;
 import io.balsa.client.call.Results;
 import io.balsa.client.internal.ClientRuntime;
-import io.balsa.client.internal.InProcessTransport;
 import io.balsa.client.recipes.Recipes;
 import io.balsa.client.users.AsyncUsers;
 import io.balsa.client.users.Users;
 import io.balsa.client.watch.WatchMultiplexer;
 
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// A client for one Balsa or etcd cluster. Thread-safe; one instance per process is enough.
@@ -28,10 +26,6 @@ public final class BalsaClient implements AutoCloseable {
     private final ExactlyOnceWriter writer;
     private final LeaseRenewals renewals;
     private final WatchMultiplexer watches;
-    private final Recipes recipes;
-
-    /// The running tasks of leaders, by the id of their lease.
-    private final Map<Long, CompletableFuture<Void>> leaderTasks = new ConcurrentHashMap<>();
 
     private final AtomicBoolean isClosing = new AtomicBoolean();
     private final CompletableFuture<Void> released = new CompletableFuture<>();
@@ -57,12 +51,26 @@ public final class BalsaClient implements AutoCloseable {
         }
     }
 
+    static {
+        Clients.register(
+                new Clients.Access() {
+                    @Override
+                    public BalsaClient create(CallContext context) {
+                        return new BalsaClient(context);
+                    }
+
+                    @Override
+                    public CallContext contextOf(BalsaClient client) {
+                        return client.callContext;
+                    }
+                });
+    }
+
     private BalsaClient(CallContext callContext) {
         this.callContext = callContext;
         this.writer = new ExactlyOnceWriter(callContext);
         this.renewals = new LeaseRenewals(callContext);
         this.watches = new WatchMultiplexer(callContext);
-        this.recipes = new Recipes(asyncKeys(), asyncLeases(), callContext, leaderTasks);
     }
 
     /// Creates a client with default options.
@@ -82,19 +90,6 @@ public final class BalsaClient implements AutoCloseable {
 
     static BalsaClient of(ClientOptions options, ClientRuntime runtime) {
         return new BalsaClient(CallContext.of(options, runtime, null));
-    }
-
-    /// Not API: for the embedded server.
-    @SuppressWarnings("exports")
-    public static BalsaClient of(ClientOptions options, InProcessTransport transport) {
-        return of(options, transport, new DefaultClientRuntime());
-    }
-
-    /// Not API: for the simulator.
-    @SuppressWarnings("exports")
-    public static BalsaClient of(
-            ClientOptions options, InProcessTransport transport, ClientRuntime runtime) {
-        return new BalsaClient(CallContext.of(options, runtime, transport));
     }
 
     /// Blocking key-value operations.
@@ -119,7 +114,7 @@ public final class BalsaClient implements AutoCloseable {
 
     /// Locks, elections, service discovery and dynamic configuration.
     public Recipes recipes() {
-        return recipes;
+        return Recipes.of(this);
     }
 
     /// Blocking user and role management.
@@ -129,7 +124,7 @@ public final class BalsaClient implements AutoCloseable {
 
     /// Asynchronous user and role management.
     public AsyncUsers asyncUsers() {
-        return new AsyncUsers(callContext, callContext.options().timeout());
+        return AsyncUsers.of(this);
     }
 
     /// Blocking member status and member list. Works with Balsa and etcd.
@@ -139,7 +134,7 @@ public final class BalsaClient implements AutoCloseable {
 
     /// Asynchronous member status and member list. Works with Balsa and etcd.
     public AsyncMaintenance asyncMaintenance() {
-        return new AsyncMaintenance(callContext, callContext.options().timeout());
+        return AsyncMaintenance.of(this);
     }
 
     /// Blocking cluster administration. Balsa only.
@@ -149,7 +144,7 @@ public final class BalsaClient implements AutoCloseable {
 
     /// Asynchronous cluster administration. Balsa only.
     public AsyncAdmin asyncAdmin() {
-        return new AsyncAdmin(callContext, callContext.options().timeout());
+        return AsyncAdmin.of(this);
     }
 
     /// The state of the connection. While it has listeners, the client stays connected, and checks
@@ -188,7 +183,10 @@ public final class BalsaClient implements AutoCloseable {
     }
 
     private void revoke(long lease) {
-        var task = leaderTasks.getOrDefault(lease, CompletableFuture.completedFuture(null));
+        var task =
+                callContext
+                        .leaderTasks()
+                        .getOrDefault(lease, CompletableFuture.completedFuture(null));
         renewals.finishBeforeClosing(
                 lease, task.thenCompose(returned -> asyncLeases().revoke(lease)));
     }

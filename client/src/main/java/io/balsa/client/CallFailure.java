@@ -44,21 +44,6 @@ public final class CallFailure extends RuntimeException {
         this.member = member;
     }
 
-    /// The failure of a call that timed out.
-    ///
-    /// Not API: for the client's retries.
-    ///
-    /// @param lastError the most informative error from a member so far; null if there was none
-    public static CallFailure timedOut(
-            @Nullable CallFailure lastError, boolean mayHaveBeenApplied) {
-        return new CallFailure(
-                FailureReason.TIMED_OUT,
-                lastError == null ? "timed out" : "timed out; " + lastError.getMessage(),
-                mayHaveBeenApplied,
-                lastError == null ? null : lastError.leader,
-                lastError);
-    }
-
     /// This failure with the last member contacted.
     public CallFailure at(Endpoint endpoint) {
         return new CallFailure(this, mayHaveBeenApplied, endpoint);

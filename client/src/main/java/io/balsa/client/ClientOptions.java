@@ -5,31 +5,190 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
-/// The settings of a client. Immutable.
-///
-/// @param endpoints the members' client addresses, preferably all of them; 1 to [#ENDPOINTS_MAX]
-/// @param timeout the timeout of a call, including all retries
-/// @param attemptTimeout how long to wait for one member before a read or write is retried on the
-///   next
-/// @param backoff the delay after all endpoints have been tried
-/// @param limits limits on concurrency and response size
-/// @param security plaintext, TLS or in-process
-/// @param adminToken sent with admin calls; null if members require none
-/// @param login the user's credentials; null if authentication is disabled
-/// @param observer notified of every attempt, for metrics
-public record ClientOptions(
-        List<Endpoint> endpoints,
-        Duration timeout,
-        Duration attemptTimeout,
-        Backoff backoff,
-        Limits limits,
-        ConnectionSecurity security,
-        @Nullable AdminToken adminToken,
-        @Nullable Login login,
-        CallObserver observer) {
+/// The settings of a client: start with [#of], and change them with the `with…` methods, which
+/// throw an [IllegalArgumentException] for an invalid value. Immutable.
+public final class ClientOptions {
     public static final int ENDPOINTS_MAX = 64;
+
+    private static final int PENDING_WRITES_MAX = 256;
+
+    private final Values values;
+
+    /// Never changed once options hold them.
+    private static final class Values {
+        List<Endpoint> endpoints = List.of();
+        Duration timeout = Duration.ofSeconds(10);
+        Duration attemptTimeout = Duration.ofSeconds(3);
+        Backoff backoff = Backoff.DEFAULT;
+        int inFlightCallsMax = 1_024;
+        int pendingWritesMax = PENDING_WRITES_MAX;
+        int responseBytesMax = 64 << 20;
+        ConnectionSecurity security = new ConnectionSecurity.Plaintext();
+        @Nullable AdminToken adminToken;
+        @Nullable Login login;
+        CallObserver observer = attempt -> {};
+    }
+
+    private ClientOptions(Values values) {
+        this.values = values;
+    }
+
+    /// The default options.
+    ///
+    /// @param endpoints each one address such as `127.0.0.1:2379`, or several with commas between
+    public static ClientOptions of(String... endpoints) {
+        return of(Stream.of(endpoints).map(Endpoint::parseList).flatMap(List::stream).toList());
+    }
+
+    /// The default options.
+    ///
+    /// @param endpoints the members' client addresses, preferably all of them; 1 to
+    ///   [#ENDPOINTS_MAX]
+    public static ClientOptions of(List<Endpoint> endpoints) {
+        if (endpoints.isEmpty() || endpoints.size() > ENDPOINTS_MAX) {
+            throw new IllegalArgumentException(
+                    "%d endpoints: expected 1 to %d".formatted(endpoints.size(), ENDPOINTS_MAX));
+        }
+        var values = new Values();
+        values.endpoints = List.copyOf(endpoints);
+        return new ClientOptions(values);
+    }
+
+    /// The timeout of a call, including all retries. The default is 10 s.
+    public ClientOptions withTimeout(Duration timeout) {
+        return with(copy -> copy.timeout = positive(timeout));
+    }
+
+    /// How long to wait for one member before a call is retried on the next. The default is 3 s.
+    public ClientOptions withAttemptTimeout(Duration attemptTimeout) {
+        return with(copy -> copy.attemptTimeout = positive(attemptTimeout));
+    }
+
+    /// The delay after all endpoints have been tried. The default is from 20 ms to 1 s.
+    public ClientOptions withBackoff(Backoff backoff) {
+        return with(copy -> copy.backoff = backoff);
+    }
+
+    /// The default is 1,024. Further calls wait for their turn, within their timeout. Only if
+    /// 100,000 are waiting already do they fail with [FailureReason#OVERLOADED].
+    public ClientOptions withInFlightCallsMax(int inFlightCallsMax) {
+        return with(copy -> copy.inFlightCallsMax = positive(inFlightCallsMax));
+    }
+
+    /// The number of writes from the oldest pending one to the newest; further ones wait. The
+    /// default and the maximum is 256, the responses that the store keeps for retries.
+    public ClientOptions withPendingWritesMax(int pendingWritesMax) {
+        if (pendingWritesMax > PENDING_WRITES_MAX) {
+            throw new IllegalArgumentException(
+                    "%d pending writes: the store caches at most %d responses per session"
+                            .formatted(pendingWritesMax, PENDING_WRITES_MAX));
+        }
+        return with(copy -> copy.pendingWritesMax = positive(pendingWritesMax));
+    }
+
+    /// A larger response fails with [FailureReason#TOO_LARGE]. The default is 64 MiB.
+    public ClientOptions withResponseBytesMax(int responseBytesMax) {
+        return with(copy -> copy.responseBytesMax = positive(responseBytesMax));
+    }
+
+    /// Plaintext, which is the default, or TLS.
+    public ClientOptions withSecurity(ConnectionSecurity security) {
+        return with(copy -> copy.security = security);
+    }
+
+    /// The token for admin calls; null if members require none.
+    public ClientOptions withAdminToken(@Nullable AdminToken adminToken) {
+        return with(copy -> copy.adminToken = adminToken);
+    }
+
+    /// The user's credentials; null if authentication is disabled.
+    public ClientOptions withLogin(@Nullable Login login) {
+        return with(copy -> copy.login = login);
+    }
+
+    /// Is notified of every attempt, for metrics.
+    public ClientOptions withObserver(CallObserver observer) {
+        return with(copy -> copy.observer = observer);
+    }
+
+    public List<Endpoint> endpoints() {
+        return values.endpoints;
+    }
+
+    public Duration timeout() {
+        return values.timeout;
+    }
+
+    public Duration attemptTimeout() {
+        return values.attemptTimeout;
+    }
+
+    public Backoff backoff() {
+        return values.backoff;
+    }
+
+    public int inFlightCallsMax() {
+        return values.inFlightCallsMax;
+    }
+
+    public int pendingWritesMax() {
+        return values.pendingWritesMax;
+    }
+
+    public int responseBytesMax() {
+        return values.responseBytesMax;
+    }
+
+    public ConnectionSecurity security() {
+        return values.security;
+    }
+
+    public @Nullable AdminToken adminToken() {
+        return values.adminToken;
+    }
+
+    public @Nullable Login login() {
+        return values.login;
+    }
+
+    public CallObserver observer() {
+        return values.observer;
+    }
+
+    private ClientOptions with(Consumer<Values> change) {
+        var copy = new Values();
+        copy.endpoints = values.endpoints;
+        copy.timeout = values.timeout;
+        copy.attemptTimeout = values.attemptTimeout;
+        copy.backoff = values.backoff;
+        copy.inFlightCallsMax = values.inFlightCallsMax;
+        copy.pendingWritesMax = values.pendingWritesMax;
+        copy.responseBytesMax = values.responseBytesMax;
+        copy.security = values.security;
+        copy.adminToken = values.adminToken;
+        copy.login = values.login;
+        copy.observer = values.observer;
+        change.accept(copy);
+        return new ClientOptions(copy);
+    }
+
+    private static Duration positive(Duration timeout) {
+        if (timeout.toNanos() <= 0) {
+            throw new IllegalArgumentException("a timeout must be positive, got " + timeout);
+        }
+        return timeout;
+    }
+
+    private static int positive(int limit) {
+        if (limit <= 0) {
+            throw new IllegalArgumentException("a limit must be positive, got " + limit);
+        }
+        return limit;
+    }
 
     /// Observes the attempts of calls. It must be fast, because it runs before the call completes.
     @FunctionalInterface
@@ -61,134 +220,6 @@ public record ClientOptions(
         }
     }
 
-    /// @throws IllegalArgumentException if a value is invalid; the message says why
-    public ClientOptions {
-        endpoints = List.copyOf(endpoints);
-        if (endpoints.isEmpty() || endpoints.size() > ENDPOINTS_MAX) {
-            throw new IllegalArgumentException(
-                    "%d endpoints: expected 1 to %d".formatted(endpoints.size(), ENDPOINTS_MAX));
-        }
-        if (timeout.toNanos() <= 0 || attemptTimeout.toNanos() <= 0) {
-            throw new IllegalArgumentException(
-                    "timeout %s and attempt timeout %s must be positive"
-                            .formatted(timeout, attemptTimeout));
-        }
-    }
-
-    /// The default options: a timeout of 10 s per call and 3 s per attempt, and no TLS.
-    ///
-    /// @param endpoints each one address such as `127.0.0.1:2379`, or several with commas between
-    public static ClientOptions of(String... endpoints) {
-        return new ClientOptions(
-                List.of(endpoints).stream().map(Endpoint::parseList).flatMap(List::stream).toList(),
-                Duration.ofSeconds(10),
-                Duration.ofSeconds(3),
-                Backoff.DEFAULT,
-                Limits.DEFAULT,
-                new ConnectionSecurity.Plaintext(),
-                null,
-                null,
-                attempt -> {});
-    }
-
-    /// A copy with a different timeout per call.
-    public ClientOptions withTimeout(Duration timeout) {
-        return new ClientOptions(
-                endpoints,
-                timeout,
-                attemptTimeout,
-                backoff,
-                limits,
-                security,
-                adminToken,
-                login,
-                observer);
-    }
-
-    /// A copy with a different timeout per attempt.
-    public ClientOptions withAttemptTimeout(Duration attemptTimeout) {
-        return new ClientOptions(
-                endpoints,
-                timeout,
-                attemptTimeout,
-                backoff,
-                limits,
-                security,
-                adminToken,
-                login,
-                observer);
-    }
-
-    /// A copy with different limits.
-    public ClientOptions withLimits(Limits limits) {
-        return new ClientOptions(
-                endpoints,
-                timeout,
-                attemptTimeout,
-                backoff,
-                limits,
-                security,
-                adminToken,
-                login,
-                observer);
-    }
-
-    /// A copy with different transport security.
-    public ClientOptions withSecurity(ConnectionSecurity security) {
-        return new ClientOptions(
-                endpoints,
-                timeout,
-                attemptTimeout,
-                backoff,
-                limits,
-                security,
-                adminToken,
-                login,
-                observer);
-    }
-
-    /// A copy with an admin token.
-    public ClientOptions withAdminToken(@Nullable AdminToken token) {
-        return new ClientOptions(
-                endpoints,
-                timeout,
-                attemptTimeout,
-                backoff,
-                limits,
-                security,
-                token,
-                login,
-                observer);
-    }
-
-    /// A copy that authenticates as this user.
-    public ClientOptions withLogin(@Nullable Login login) {
-        return new ClientOptions(
-                endpoints,
-                timeout,
-                attemptTimeout,
-                backoff,
-                limits,
-                security,
-                adminToken,
-                login,
-                observer);
-    }
-
-    /// A copy with a different observer.
-    public ClientOptions withObserver(CallObserver observer) {
-        return new ClientOptions(
-                endpoints,
-                timeout,
-                attemptTimeout,
-                backoff,
-                limits,
-                security,
-                adminToken,
-                login,
-                observer);
-    }
-
     /// Exponential backoff with jitter, applied each time the client has tried every endpoint.
     ///
     /// @param first the maximum delay before the second round
@@ -216,33 +247,6 @@ public record ClientOptions(
             var doubled = first.toNanos() << Math.min(round, DOUBLINGS_MAX);
             var top = doubled <= 0 ? max.toNanos() : Math.min(doubled, max.toNanos());
             return top / 2 + random.nextLong(top / 2 + 1);
-        }
-    }
-
-    /// Client-side limits. A call that exceeds a concurrency limit waits for its turn, within its
-    /// timeout. Only if 100,000 are waiting already does it fail with [FailureReason#OVERLOADED].
-    ///
-    /// @param inFlightCallsMax maximum number of calls in flight
-    /// @param pendingWritesMax maximum number of writes from the oldest pending one to the newest;
-    ///   at most [#SESSION_RESPONSES_MAX]
-    /// @param responseBytesMax maximum size of a response; a larger one fails with
-    ///   [FailureReason#TOO_LARGE]
-    public record Limits(int inFlightCallsMax, int pendingWritesMax, int responseBytesMax) {
-        /// The number of responses that the store caches per session to deduplicate retries.
-        public static final int SESSION_RESPONSES_MAX = 256;
-
-        public static final Limits DEFAULT = new Limits(1_024, SESSION_RESPONSES_MAX, 64 << 20);
-
-        /// @throws IllegalArgumentException if a value is invalid; the message says why
-        public Limits {
-            if (inFlightCallsMax < 1 || pendingWritesMax < 1 || responseBytesMax < 1) {
-                throw new IllegalArgumentException("every limit must be positive");
-            }
-            if (pendingWritesMax > SESSION_RESPONSES_MAX) {
-                throw new IllegalArgumentException(
-                        "%d pending writes: the store caches at most %d responses per session"
-                                .formatted(pendingWritesMax, SESSION_RESPONSES_MAX));
-            }
         }
     }
 }

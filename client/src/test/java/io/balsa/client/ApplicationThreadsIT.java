@@ -3,6 +3,7 @@ package io.balsa.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.balsa.client.call.Clients;
 import io.balsa.client.call.DefaultClientRuntime;
 import io.balsa.client.internal.InProcessTransport;
 import io.balsa.server.Server;
@@ -53,7 +54,7 @@ class ApplicationThreadsIT {
                         },
                         true);
         var client =
-                cluster.keep(BalsaClient.of(WRONG_PORT, transport, new DefaultClientRuntime()));
+                cluster.keep(Clients.inProcess(WRONG_PORT, transport, new DefaultClientRuntime()));
 
         Thread.startVirtualThread(new FutureTask<>(() -> client.keys().get("a")));
 

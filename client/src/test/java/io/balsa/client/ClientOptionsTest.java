@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ClientOptions.Backoff;
-import io.balsa.client.ClientOptions.Limits;
 
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +16,7 @@ class ClientOptionsTest {
         assertThatThrownBy(ClientOptions::of).hasMessage("0 endpoints: expected 1 to 64");
         assertThatThrownBy(() -> ClientOptions.of("h:1").withTimeout(Duration.ZERO))
                 .hasMessageContaining("must be positive");
-        assertThatThrownBy(() -> new Limits(1, 257, 1))
+        assertThatThrownBy(() -> ClientOptions.of("h:1").withPendingWritesMax(257))
                 .hasMessage(
                         "257 pending writes: the store caches at most 256 responses per session");
         assertThatThrownBy(() -> new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(1)))

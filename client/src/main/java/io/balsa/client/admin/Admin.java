@@ -12,7 +12,7 @@ import java.util.List;
 public final class Admin {
     private final AsyncAdmin admin;
 
-    /// Not API: use [io.balsa.client.BalsaClient#admin].
+    /// Makes the calls of an [AsyncAdmin], with its timeout, and waits for their results.
     public Admin(AsyncAdmin admin) {
         this.admin = admin;
     }

@@ -1,11 +1,13 @@
 package io.balsa.client.admin;
 
+import io.balsa.client.BalsaClient;
 import io.balsa.client.CallFailure;
 import io.balsa.client.Endpoint;
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.CallRequest;
 import io.balsa.client.call.CallRequest.RetryPolicy;
 import io.balsa.client.call.CallRequest.Target;
+import io.balsa.client.call.Clients;
 import io.balsa.wire.v1.AddLearnerRequest;
 import io.balsa.wire.v1.AdminServiceGrpc;
 import io.balsa.wire.v1.ChangeMembershipRequest;
@@ -43,9 +45,13 @@ public final class AsyncAdmin {
     private final Duration time;
     private final EntryId expected;
 
-    /// Not API: use [io.balsa.client.BalsaClient#asyncAdmin].
-    @SuppressWarnings("exports") // Only the client itself calls it.
-    public AsyncAdmin(CallContext callContext, Duration time) {
+    /// The same as [BalsaClient#asyncAdmin].
+    public static AsyncAdmin of(BalsaClient client) {
+        var context = Clients.contextOf(client);
+        return new AsyncAdmin(context, context.options().timeout());
+    }
+
+    private AsyncAdmin(CallContext callContext, Duration time) {
         this(callContext, time, ANY);
     }
 

@@ -1,10 +1,12 @@
 package io.balsa.client.admin;
 
+import io.balsa.client.BalsaClient;
 import io.balsa.client.Endpoint;
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.CallRequest;
 import io.balsa.client.call.CallRequest.RetryPolicy;
 import io.balsa.client.call.CallRequest.Target;
+import io.balsa.client.call.Clients;
 import io.balsa.wire.etcd.AlarmRequest;
 import io.balsa.wire.etcd.AlarmRequest.AlarmAction;
 import io.balsa.wire.etcd.AlarmResponse;
@@ -24,9 +26,13 @@ public final class AsyncMaintenance {
     private final CallContext callContext;
     private final Duration time;
 
-    /// Not API: use [io.balsa.client.BalsaClient#asyncMaintenance].
-    @SuppressWarnings("exports") // Only the client itself calls it.
-    public AsyncMaintenance(CallContext callContext, Duration time) {
+    /// The same as [BalsaClient#asyncMaintenance].
+    public static AsyncMaintenance of(BalsaClient client) {
+        var context = Clients.contextOf(client);
+        return new AsyncMaintenance(context, context.options().timeout());
+    }
+
+    private AsyncMaintenance(CallContext callContext, Duration time) {
         this.callContext = callContext;
         this.time = time;
     }

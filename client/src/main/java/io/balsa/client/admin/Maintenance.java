@@ -12,7 +12,7 @@ import java.util.List;
 public final class Maintenance {
     private final AsyncMaintenance maintenance;
 
-    /// Not API: use [io.balsa.client.BalsaClient#maintenance].
+    /// Makes the calls of an [AsyncMaintenance], with its timeout, and waits for their results.
     public Maintenance(AsyncMaintenance maintenance) {
         this.maintenance = maintenance;
     }

@@ -9,7 +9,9 @@ import io.balsa.client.internal.InProcessTransport;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
@@ -17,6 +19,7 @@ import java.util.function.Supplier;
 ///
 /// @param calls limits the calls in flight
 /// @param isEtcd whether the server has reported that it lacks Balsa's own services
+/// @param leaderTasks the running tasks of leaders, by the id of their lease
 public record CallContext(
         ClientOptions options,
         ClientRuntime runtime,
@@ -24,7 +27,14 @@ public record CallContext(
         Connections connections,
         EndpointSelector endpointSelector,
         CallQueue<Boolean> calls,
-        AtomicBoolean isEtcd) {
+        AtomicBoolean isEtcd,
+        Map<Long, CompletableFuture<Void>> leaderTasks,
+        Map<Class<?>, Object> singles) {
+    /// The client's only instance of `type`.
+    public <T> T single(Class<T> type, Supplier<T> create) {
+        return type.cast(singles.computeIfAbsent(type, unused -> create.get()));
+    }
+
     /// The context of a new client.
     ///
     /// @param inProcess null to use sockets
@@ -35,11 +45,19 @@ public record CallContext(
         var selector = new EndpointSelector(options.endpoints(), connections, runtime, log);
         var calls =
                 new CallQueue<>(
-                        CallQueue.atMost(options.limits().inFlightCallsMax()),
+                        CallQueue.atMost(options.inFlightCallsMax()),
                         runtime,
                         () -> unsent(connections, selector));
         return new CallContext(
-                options, runtime, log, connections, selector, calls, new AtomicBoolean());
+                options,
+                runtime,
+                log,
+                connections,
+                selector,
+                calls,
+                new AtomicBoolean(),
+                new ConcurrentHashMap<>(),
+                new ConcurrentHashMap<>());
     }
 
     /// The failure of a call that has waited for other calls until it timed out. What holds them up
@@ -58,7 +76,7 @@ public record CallContext(
                         FailureReason.TIMED_OUT,
                         "timed out behind earlier calls; the request was not sent",
                         false)
-                : CallFailure.timedOut(cause, false);
+                : FailureCauses.timedOut(cause, false);
     }
 
     /// Sends a request, and retries it until it succeeds, fails permanently or times out.

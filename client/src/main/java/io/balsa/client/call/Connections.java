@@ -149,7 +149,7 @@ public final class Connections implements AutoCloseable {
                 .disableRetry()
                 .keepAliveTime(KEEPALIVE_SECONDS, SECONDS)
                 .keepAliveTimeout(KEEPALIVE_TIMEOUT_SECONDS, SECONDS)
-                .maxInboundMessageSize(options.limits().responseBytesMax())
+                .maxInboundMessageSize(options.responseBytesMax())
                 .intercept(chain)
                 .build();
     }

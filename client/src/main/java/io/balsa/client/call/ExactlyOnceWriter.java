@@ -34,7 +34,7 @@ public final class ExactlyOnceWriter {
 
     public ExactlyOnceWriter(CallContext callContext) {
         this.callContext = callContext;
-        var window = new WriteWindow(callContext.options().limits().pendingWritesMax());
+        var window = new WriteWindow(callContext.options().pendingWritesMax());
         this.writes = new CallQueue<>(window, callContext.runtime(), callContext::unsent);
     }
 
@@ -158,7 +158,7 @@ public final class ExactlyOnceWriter {
         var failure = failure(thrown);
         if (failure.reason() == FailureReason.TIMED_OUT) {
             var lastError = failure.getCause() instanceof CallFailure known ? known : null;
-            return CallFailure.timedOut(lastError, false);
+            return FailureCauses.timedOut(lastError, false);
         }
         return failure.asNotApplied();
     }

@@ -3,6 +3,8 @@ package io.balsa.client.call;
 import io.balsa.client.CallFailure;
 import io.balsa.client.FailureReason;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.concurrent.CompletionException;
 
 /// Unwraps the `CompletionException`s of dependent futures.
@@ -30,5 +32,17 @@ public final class FailureCauses {
     /// Whether this is a [CallFailure] with this reason.
     public static boolean isCall(Throwable thrown, FailureReason reason) {
         return of(thrown) instanceof CallFailure failure && failure.reason() == reason;
+    }
+
+    /// The failure of a call that timed out.
+    ///
+    /// @param lastError the most informative error from a member so far; null if there was none
+    static CallFailure timedOut(@Nullable CallFailure lastError, boolean mayHaveBeenApplied) {
+        return new CallFailure(
+                FailureReason.TIMED_OUT,
+                lastError == null ? "timed out" : "timed out; " + lastError.getMessage(),
+                mayHaveBeenApplied,
+                lastError == null ? null : lastError.leader().orElse(null),
+                lastError);
     }
 }

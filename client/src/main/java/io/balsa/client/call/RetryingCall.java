@@ -173,7 +173,7 @@ final class RetryingCall<Q, A> {
     }
 
     private CallFailure timedOut() {
-        return CallFailure.timedOut(failedAttempts.mostInformative(), mayHaveBeenApplied);
+        return FailureCauses.timedOut(failedAttempts.mostInformative(), mayHaveBeenApplied);
     }
 
     private void fail(CallFailure failure) {

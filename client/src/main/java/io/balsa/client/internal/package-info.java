@@ -1,5 +1,5 @@
-/// Not API: the seams through which the simulator and the embedded server run the client. They may
-/// change in any release, and the module exports them only to those two.
+/// The seams through which the simulator and the embedded server run the client. They may change in
+/// any release, and the module exports them only to those two.
 ///
 /// A [ClientRuntime] replaces the client's clock and threads, and an [InProcessTransport] its
 /// sockets.

@@ -2,10 +2,12 @@ package io.balsa.client.recipes;
 
 import io.balsa.client.AsyncKeys;
 import io.balsa.client.AsyncLeases;
+import io.balsa.client.BalsaClient;
 import io.balsa.client.Bytes;
 import io.balsa.client.FailureReason;
 import io.balsa.client.KeptLease;
 import io.balsa.client.call.CallContext;
+import io.balsa.client.call.Clients;
 import io.balsa.client.call.FailureCauses;
 import io.balsa.client.call.ResourceFuture;
 import io.balsa.client.call.Results;
@@ -32,23 +34,20 @@ public final class Recipes {
     private final AsyncKeys keys;
     private final AsyncLeases leases;
     private final CallContext callContext;
-    private final Map<Long, CompletableFuture<Void>> leaderTasks;
     private final RevisionProbe probe;
     private final Duration ttl;
     private final Map<JavaLock.Owner, JavaLock.Hold> threadHolds;
     private final Map<String, List<DistributedCounter.Addition>> additions;
 
-    /// Not API: use [io.balsa.client.BalsaClient#recipes].
-    @SuppressWarnings("exports") // Only the client calls it.
-    public Recipes(
-            AsyncKeys keys,
-            AsyncLeases leases,
-            CallContext callContext,
-            Map<Long, CompletableFuture<Void>> leaderTasks) {
-        this.keys = keys;
-        this.leases = leases;
-        this.callContext = callContext;
-        this.leaderTasks = leaderTasks;
+    /// The same as [BalsaClient#recipes].
+    public static Recipes of(BalsaClient client) {
+        return Clients.contextOf(client).single(Recipes.class, () -> new Recipes(client));
+    }
+
+    private Recipes(BalsaClient client) {
+        this.keys = client.asyncKeys();
+        this.leases = client.asyncLeases();
+        this.callContext = Clients.contextOf(client);
         this.probe = new RevisionProbe(keys, callContext.runtime());
         this.ttl = TTL;
         this.threadHolds = new ConcurrentHashMap<>();
@@ -59,7 +58,6 @@ public final class Recipes {
         this.keys = other.keys;
         this.leases = other.leases;
         this.callContext = other.callContext;
-        this.leaderTasks = other.leaderTasks;
         this.probe = other.probe;
         this.ttl = ttl;
         this.threadHolds = other.threadHolds;
@@ -197,8 +195,8 @@ public final class Recipes {
     /// Keeps a closing client from releasing a leadership until its task has returned.
     void holdUntil(HeldLock leadership, CompletableFuture<Void> returned) {
         var lease = leadership.leaseId();
-        leaderTasks.put(lease, returned);
-        Results.ignore(returned.thenRun(() -> leaderTasks.remove(lease, returned)));
+        callContext.leaderTasks().put(lease, returned);
+        Results.ignore(returned.thenRun(() -> callContext.leaderTasks().remove(lease, returned)));
     }
 
     RevisionProbe probe() {

@@ -2,6 +2,7 @@ package io.balsa.client.users;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.client.BalsaClient;
 import io.balsa.client.Bytes;
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions.Login;
@@ -10,6 +11,7 @@ import io.balsa.client.call.CallContext;
 import io.balsa.client.call.CallRequest;
 import io.balsa.client.call.CallRequest.RetryPolicy;
 import io.balsa.client.call.CallRequest.Target;
+import io.balsa.client.call.Clients;
 import io.balsa.wire.etcd.AuthDisableRequest;
 import io.balsa.wire.etcd.AuthEnableRequest;
 import io.balsa.wire.etcd.AuthGrpc;
@@ -46,9 +48,13 @@ public final class AsyncUsers {
     private final CallContext callContext;
     private final Duration time;
 
-    /// Not API: use [io.balsa.client.BalsaClient#asyncUsers].
-    @SuppressWarnings("exports") // Only the client itself calls it.
-    public AsyncUsers(CallContext callContext, Duration time) {
+    /// The same as [BalsaClient#asyncUsers].
+    public static AsyncUsers of(BalsaClient client) {
+        var context = Clients.contextOf(client);
+        return new AsyncUsers(context, context.options().timeout());
+    }
+
+    private AsyncUsers(CallContext callContext, Duration time) {
         this.callContext = callContext;
         this.time = time;
     }

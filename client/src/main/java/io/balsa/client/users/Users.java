@@ -13,7 +13,7 @@ import java.util.List;
 public final class Users {
     private final AsyncUsers users;
 
-    /// Not API: use [io.balsa.client.BalsaClient#users].
+    /// Makes the calls of an [AsyncUsers], with its timeout, and waits for their results.
     public Users(AsyncUsers users) {
         this.users = users;
     }

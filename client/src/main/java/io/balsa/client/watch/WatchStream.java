@@ -262,7 +262,7 @@ final class WatchStream {
         var whole = watcher.fragments == null ? WatchResponse.newBuilder() : watcher.fragments;
         watcher.fragments = whole.addAllEvents(fragment.getEventsList());
         watcher.fragmentBytes += fragment.getSerializedSize();
-        if (watcher.fragmentBytes > callContext.options().limits().responseBytesMax()) {
+        if (watcher.fragmentBytes > callContext.options().responseBytesMax()) {
             watcher.watch.fail(
                     failure(
                             FailureReason.TOO_LARGE,

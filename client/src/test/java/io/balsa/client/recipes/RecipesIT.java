@@ -282,7 +282,7 @@ class RecipesIT {
         var options =
                 ClientOptions.of(kind.start(cluster))
                         .withTimeout(TestCluster.TIMEOUT)
-                        .withLimits(new ClientOptions.Limits(10, 10, 50_000));
+                        .withResponseBytesMax(50_000);
         var client = cluster.keep(BalsaClient.of(options));
         for (var i = 0; i < 10; i++) {
             client.keys().put("a/" + i, "x".repeat(20_000));

@@ -3,6 +3,7 @@ package io.balsa.embedded;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.Endpoint;
+import io.balsa.client.call.Clients;
 import io.balsa.client.internal.InProcessTransport;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigException;
@@ -50,7 +51,7 @@ public final class EmbeddedMember implements AutoCloseable {
         builder.fallbackHandlerRegistry(new CurrentServices(server));
         this.services = start(builder);
         this.transport = transportTo(name);
-        this.client = BalsaClient.of(CLIENT_OPTIONS, transport);
+        this.client = Clients.inProcess(CLIENT_OPTIONS, transport);
     }
 
     /// A member that joins its cluster again has new services.
@@ -128,7 +129,7 @@ public final class EmbeddedMember implements AutoCloseable {
     ///
     /// @param configure changes the default options
     public BalsaClient newClient(UnaryOperator<ClientOptions> configure) {
-        return BalsaClient.of(configure.apply(CLIENT_OPTIONS), transport);
+        return Clients.inProcess(configure.apply(CLIENT_OPTIONS), transport);
     }
 
     /// The client address for other processes, such as `127.0.0.1:2379`; empty if it has no client

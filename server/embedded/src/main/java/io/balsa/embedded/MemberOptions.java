@@ -8,17 +8,26 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// The options of an [EmbeddedMember]. Immutable.
-///
-/// @param settings by configuration key, as for a server
-/// @param ports which ports it opens
-public record MemberOptions(Map<String, String> settings, OpenPorts ports) {
+public final class MemberOptions {
     private static final String ANY_PORT = "127.0.0.1:0";
 
     /// Smaller than a server's, because a member zero-fills its first segment at start-up.
     private static final String LOG_SEGMENT_BYTES = Integer.toString(16 << 20);
 
-    public MemberOptions {
-        settings = Map.copyOf(settings);
+    private final Map<String, String> settings;
+    private final OpenPorts ports;
+
+    MemberOptions(Map<String, String> settings, OpenPorts ports) {
+        this.settings = Map.copyOf(settings);
+        this.ports = ports;
+    }
+
+    Map<String, String> settings() {
+        return settings;
+    }
+
+    OpenPorts ports() {
+        return ports;
     }
 
     /// A single-member cluster that opens no port.

@@ -14,7 +14,6 @@ import io.balsa.client.BalsaClient;
 import io.balsa.client.BalsaClient.ConnectionState;
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
-import io.balsa.client.ClientOptions.Limits;
 import io.balsa.client.FailureReason;
 import io.balsa.client.LeaseState;
 import io.balsa.simulator.cluster.RequestProxy;
@@ -35,7 +34,13 @@ import java.util.stream.Stream;
 class ClientCallsTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration TTL = Duration.ofSeconds(4);
-    private static final Limits SMALL = new Limits(4, 2, 1 << 20);
+
+    private static ClientOptions small(String address) {
+        return ClientOptions.of(address)
+                .withInFlightCallsMax(4)
+                .withPendingWritesMax(2)
+                .withResponseBytesMax(1 << 20);
+    }
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
@@ -62,9 +67,7 @@ class ClientCallsTest {
     @Test
     void aWriteWaitsForTheOldestPendingOneButNotBeyondItsTimeout() {
         var proxy = new RequestProxy(members.client());
-        var keys =
-                proxy.client(ClientOptions.of(members.alone().address()).withLimits(SMALL))
-                        .asyncKeys();
+        var keys = proxy.client(small(members.alone().address())).asyncKeys();
         proxy.hold(KVGrpc.getPutMethod());
         var oldest = keys.put("oldest", "");
         members.await(() -> !proxy.held(PutRequest.class).isEmpty());
@@ -85,7 +88,7 @@ class ClientCallsTest {
     @Test
     void waitingCallsFailWhenTheClientIsClosed() {
         var member = members.alone();
-        var client = client(ClientOptions.of(member.address()).withLimits(SMALL));
+        var client = client(small(member.address()));
         member.running().process().control().pause();
         var keys = client.asyncKeys();
         var calls = Stream.generate(() -> keys.put("a", "")).limit(10).toList();
@@ -99,7 +102,7 @@ class ClientCallsTest {
 
     @Test
     void everyCallToAWrongPortSaysThatTheConnectionIsRefused() {
-        var keys = client(ClientOptions.of("10.0.0.1:1").withLimits(SMALL)).asyncKeys();
+        var keys = client(small("10.0.0.1:1")).asyncKeys();
         var brief = keys.withTimeout(SECOND);
 
         var calls =
@@ -129,7 +132,7 @@ class ClientCallsTest {
 
     @Test
     void renewalsDoNotWaitBehindOtherTraffic() {
-        var client = client(ClientOptions.of(members.alone().address()).withLimits(SMALL));
+        var client = client(small(members.alone().address()));
         var lease = members.await(client.asyncLeases().keepAlive(TTL, _ -> {}));
 
         for (var connection : members.cluster().clientNetwork().connections()) {

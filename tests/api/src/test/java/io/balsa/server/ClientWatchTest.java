@@ -7,7 +7,6 @@ import io.balsa.client.AsyncKeys;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
-import io.balsa.client.ClientOptions.Limits;
 import io.balsa.client.FailureReason;
 import io.balsa.client.KeyChanges;
 import io.balsa.client.KeyRange;
@@ -206,9 +205,10 @@ class ClientWatchTest {
 
     @Test
     void aFailureEndsOnlyItsOwnWatch() {
-        var limits = new Limits(8, 8, 2_500_000);
         var member = members.alone();
-        var keys = client(ClientOptions.of(member.address()).withLimits(limits)).asyncKeys();
+        var keys =
+                client(ClientOptions.of(member.address()).withResponseBytesMax(2_500_000))
+                        .asyncKeys();
         IntStream.range(0, 4).forEach(i -> put(keys, "large/" + i, "x".repeat(700_000)));
         members.await(keys.compact(put(keys, "a", "1")));
         observeStreams();

@@ -14,8 +14,6 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.PasswordPrompt;
 import io.balsa.client.AdminToken;
 import io.balsa.client.ClientOptions;
-import io.balsa.client.ClientOptions.Backoff;
-import io.balsa.client.ClientOptions.Limits;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.Endpoint;
@@ -235,15 +233,11 @@ public final class ConnectionSettings {
     /// @param timeout the timeout of a call, including all retries
     ClientOptions clientOptions(Duration timeout) {
         var share = Duration.ofNanos(timeout.toNanos() / ATTEMPTS);
-        return new ClientOptions(
-                endpoints(),
-                timeout,
-                share.compareTo(ATTEMPT_MAX) < 0 ? share : ATTEMPT_MAX,
-                Backoff.DEFAULT,
-                Limits.DEFAULT,
-                security(),
-                adminToken(),
-                login(),
-                _ -> {});
+        return ClientOptions.of(endpoints())
+                .withTimeout(timeout)
+                .withAttemptTimeout(share.compareTo(ATTEMPT_MAX) < 0 ? share : ATTEMPT_MAX)
+                .withSecurity(security())
+                .withAdminToken(adminToken())
+                .withLogin(login());
     }
 }

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
+import io.balsa.client.call.Clients;
 import io.balsa.client.internal.ClientRuntime;
 import io.balsa.client.internal.InProcessTransport;
 import io.balsa.simulator.network.ClientProcess;
@@ -68,7 +69,7 @@ public final class SimulatedApiClient implements ClientRuntime {
                         connect(
                                 member.toString(),
                                 Stream.concat(proxies.stream(), own.stream()).toList());
-        return BalsaClient.of(options, new InProcessTransport(connector, true), this);
+        return Clients.inProcess(options, new InProcessTransport(connector, true), this);
     }
 
     /// The channel to a client address.
