@@ -3,11 +3,13 @@ package io.balsa.client.recipes;
 import io.balsa.client.Bytes;
 import io.balsa.client.CallFailure;
 import io.balsa.client.LeaseState;
+import io.balsa.client.call.BlockingCalls;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
@@ -47,48 +49,49 @@ final class JavaLock implements Lock {
     /// Uninterruptible, as [Lock#lock] specifies.
     @Override
     public void lock() {
-        uninterruptibly(() -> Optional.of(lock.acquire()));
+        enter(() -> Optional.of(uninterruptibly(lock.acquireAsync())));
     }
 
     @Override
     public void lockInterruptibly() throws InterruptedException {
-        enter(() -> Optional.of(lock.acquire()));
+        enterInterruptibly(() -> Optional.of(lock.acquire()));
     }
 
     @Override
     public boolean tryLock() {
-        return uninterruptibly(() -> lock.tryAcquire(Duration.ZERO));
+        return enter(() -> uninterruptibly(lock.tryAcquireAsync(Duration.ZERO)));
     }
 
     @Override
     public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
-        return enter(() -> lock.tryAcquire(Duration.ofNanos(unit.toNanos(time))));
+        return enterInterruptibly(() -> lock.tryAcquire(Duration.ofNanos(unit.toNanos(time))));
     }
 
-    private boolean uninterruptibly(Supplier<Optional<HeldLock>> acquisition) {
-        var isInterrupted = false;
-        try {
-            while (true) {
-                try {
-                    return enter(acquisition);
-                } catch (InterruptedException later) {
-                    isInterrupted = true;
-                }
-            }
-        } finally {
-            if (isInterrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+    /// Keeps the place in the queue, and the interrupt status.
+    private static <T> T uninterruptibly(CompletableFuture<T> acquisition) {
+        acquisition.handle((held, thrown) -> true).join();
+        return BlockingCalls.change(acquisition);
     }
 
-    private boolean enter(Supplier<Optional<HeldLock>> acquisition) throws InterruptedException {
+    private boolean enterInterruptibly(Supplier<Optional<HeldLock>> acquisition)
+            throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
+        try {
+            return enter(acquisition);
+        } catch (CallFailure failure) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            throw failure;
+        }
+    }
+
+    private boolean enter(Supplier<Optional<HeldLock>> acquisition) {
         var hold = holds.get(owner());
         if (hold == null) {
-            var held = acquire(acquisition);
+            var held = acquisition.get();
             if (held.isEmpty()) {
                 return false;
             }
@@ -101,18 +104,6 @@ final class JavaLock implements Lock {
         }
         count(hold, 1);
         return true;
-    }
-
-    private static Optional<HeldLock> acquire(Supplier<Optional<HeldLock>> acquisition)
-            throws InterruptedException {
-        try {
-            return acquisition.get();
-        } catch (CallFailure failure) {
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
-            }
-            throw failure;
-        }
     }
 
     private Owner owner() {

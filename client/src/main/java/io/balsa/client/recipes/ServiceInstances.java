@@ -6,6 +6,8 @@ import io.balsa.client.Listenable;
 import io.balsa.client.Subscription;
 import io.balsa.client.call.Listeners;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +22,9 @@ public final class ServiceInstances implements LiveView<List<ServiceInstance>> {
     private final CachedPrefix cache;
     private final Listeners<List<ServiceInstance>> listeners;
     private final AtomicInteger turn = new AtomicInteger();
+    private volatile @Nullable Parsed parsed;
+
+    private record Parsed(CachedPrefix.State state, List<ServiceInstance> instances) {}
 
     private ServiceInstances(Recipes recipes, String service, Bytes prefix) {
         this.service = service;
@@ -51,8 +56,19 @@ public final class ServiceInstances implements LiveView<List<ServiceInstance>> {
         return InstanceFormat.read(service, id(keyValue), keyValue.text());
     }
 
+    /// The instances in the order of their ids. They are parsed once for each change.
+    @SuppressWarnings("ReferenceEquality") // The cache returns the same state until it changes.
     public List<ServiceInstance> all() {
-        return cache.state().keyValues().values().stream().map(this::instance).toList();
+        var state = cache.state();
+        var known = parsed;
+        if (known == null || known.state != state) {
+            known =
+                    new Parsed(
+                            state,
+                            state.keyValues().values().stream().map(this::instance).toList());
+            parsed = known;
+        }
+        return known.instances;
     }
 
     /// The next instance, round-robin; empty if there is none.

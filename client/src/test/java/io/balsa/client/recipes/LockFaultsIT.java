@@ -241,4 +241,30 @@ class LockFaultsIT {
         var kill = List.of("kill", "-" + name, "" + process.pid());
         assertThat(new ProcessBuilder(kill).start().waitFor()).isZero();
     }
+
+    @Test
+    void anInterruptedJavaLockKeepsItsPlaceInTheQueue() throws Exception {
+        var client = client(TestCluster.endpoint(cluster.alone()));
+        var lock = client.recipes().withTtl(LONG).lock("a");
+        var first = get(lock.acquireAsync());
+        var keptItsInterrupt = new CompletableFuture<Boolean>();
+        var waiting =
+                new Thread(() -> {
+                    lock.asJavaLock().lock();
+                    keptItsInterrupt.complete(Thread.currentThread().isInterrupted());
+                });
+        waiting.start();
+        TestCluster.await(() -> queue(client) == 2);
+        var later = lock.acquireAsync();
+        TestCluster.await(() -> queue(client) == 3);
+
+        waiting.interrupt();
+        TestCluster.await(
+                () -> !waiting.isInterrupted() && waiting.getState() == Thread.State.WAITING);
+        first.close();
+
+        get(CompletableFuture.anyOf(keptItsInterrupt, later));
+        assertThat(later).isNotDone();
+        assertThat(keptItsInterrupt).isCompletedWithValue(true);
+    }
 }

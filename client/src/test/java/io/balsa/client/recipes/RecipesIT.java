@@ -329,6 +329,7 @@ class RecipesIT {
         var metadata = Map.of("zone", "b", "version", "2.1");
         try (var two = registry.register("web", "10.0.0.2:80", metadata, () -> true)) {
             TestCluster.await(() -> found.all().size() == 2);
+            TestCluster.await(() -> found.all() == found.all()); // Not parsed for each call.
             assertThat(List.of(found.next().orElseThrow(), found.next().orElseThrow()))
                     .containsExactlyInAnyOrder(one.instance(), two.instance());
         }
