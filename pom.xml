@@ -67,8 +67,9 @@
     <!--
       Modules of generated code set this to "none". "path" warns about modules that have only tests,
       and "requires-automatic" about libraries without a module descriptor, such as grpc-java.
+      "try" warns about a resource that is only closed, which Java 21 cannot leave unnamed.
     -->
-    <lint>all,-processing,-missing-explicit-ctor,-path,-requires-automatic,-requires-transitive-automatic</lint>
+    <lint>all,-try,-processing,-missing-explicit-ctor,-path,-requires-automatic,-requires-transitive-automatic</lint>
 
     <!-- An AOT cache of javac's classes, which saves half a second in each of 60 compilations. -->
     <javac.cache>${maven.multiModuleProjectDirectory}/target/javac.aot</javac.cache>

@@ -17,8 +17,6 @@
     <test.classes>concurrent</test.classes>
     <!-- Many tests mostly wait for timeouts. -->
     <test.classes.per.core>3</test.classes.per.core>
-    <!-- Protobuf is an automatic module, and its generated code warns. -->
-    <lint>all,-processing,-missing-explicit-ctor,-requires-automatic,-requires-transitive-automatic</lint>
     <test.native.access>ALL-UNNAMED,io.netty.common</test.native.access>
   </properties>
 

@@ -20,7 +20,6 @@ import java.util.function.Predicate;
 ///
 /// The state may already have changed when you read it. Only monotonic values, such as the commit
 /// index, are still valid.
-
 public interface Await {
     /// Waits until any leader is known.
     CompletableFuture<RaftState> leader(Duration timeout);

@@ -18,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 /// [#transferLeadershipIfLeader] is not forwarded: other members fail it with
 /// [RaftException.ChangeRejected], which names the leader and its address if known. [#bootstrap]
 /// and [#vouchForThisMember] act on the local member and need no leader.
-
 public interface GroupMembership {
     /// Bootstraps a group with this initial membership. Call it on one of its voters, or on several
     /// with the same membership. Members that get different memberships create different groups.

@@ -284,7 +284,8 @@ public abstract sealed class HostBuilder<B extends HostBuilder<B>>
         if (transport != null) {
             if (tls != null || secret != null) {
                 throw new IllegalArgumentException(
-                        "your own transport must authenticate its peers itself: remove tls and secret");
+                        "your own transport must authenticate its peers itself:"
+                                + " remove tls and secret");
             }
             return new Network(
                     resources.add(EncodingTransport.start(transport, cluster.id(), threads)),
@@ -305,7 +306,10 @@ public abstract sealed class HostBuilder<B extends HostBuilder<B>>
         }
         if (!security.authenticatesPeers() && !isLocal(address)) {
             LOG.warn(
-                    "INSECURE: peer traffic is unauthenticated, so anyone who can reach {} can impersonate a member and change all data. Configure mutual TLS or a shared secret on all members, or listen on 127.0.0.1",
+                    "INSECURE: peer traffic is unauthenticated, so anyone who can"
+                            + " reach {} can impersonate a member and change all data."
+                            + " Configure mutual TLS or a shared secret on all members, or"
+                            + " listen on 127.0.0.1",
                     address);
         }
         var sockets =

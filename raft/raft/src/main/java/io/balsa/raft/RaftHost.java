@@ -76,7 +76,8 @@ public interface RaftHost<R> extends AutoCloseable {
 
     // ---- Placement ----
 
-    /// Moves a group's voter from host `from` to host `to`. Call it on any host with a replica. ///
+    /// Moves a group's voter from host `from` to host `to`. Call it on any host with a replica.
+    ///
     /// The new replica catches up as a learner. Once its state machine has restored the snapshot
     /// and applies, it replaces the old one in a single membership change, and the old one deletes
     /// itself. Safe to retry after a failure. If the new replica fails or does not respond, it is
@@ -123,9 +124,9 @@ public interface RaftHost<R> extends AutoCloseable {
     CompletableFuture<Void> termination();
 
     /// Stops all replicas and closes the host's resources. Blocks until that is done. The other
-    /// hosts then elect new leaders; [#drain] first to avoid that interruption. /// It waits at
-    /// most 5 s for application code that has not returned, which may be the caller.
-
+    /// hosts then elect new leaders; [#drain] first to avoid that interruption.
+    ///
+    /// It waits at most 5 s for application code that has not returned, which may be the caller.
     @Override
     void close();
 }

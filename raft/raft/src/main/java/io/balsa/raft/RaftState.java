@@ -2,7 +2,6 @@ package io.balsa.raft;
 
 import static java.util.Collections.unmodifiableSortedMap;
 
-import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.FollowerProgress;
@@ -142,14 +141,8 @@ public record RaftState(
 
     /// The progress of a snapshot that is being sent to another member.
     ///
-    /// @param fileBytes the size of the files that the snapshot refers to ([StateFiles]), with
-    ///   their manifest
-    /// @param arrivedBytes how much of [#bytes] the other member has, including files that it
-    ///   already had
-    public record SnapshotTransfer(long fileBytes, SnapshotId id, long arrivedBytes) {
-        /// The size of the snapshot and its files.
-        public long bytes() {
-            return fileBytes + id.bytes();
-        }
-    }
+    /// @param bytes the size of the snapshot and of the files that it refers to
+    /// @param arrivedBytes how much of that the other member has, including files that it already
+    ///   had
+    public record SnapshotTransfer(long bytes, long arrivedBytes) {}
 }

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 ///
 /// | Interface | For |
 /// | --- | --- |
-/// | [Snapshotting] | snapshots as a stream of bytes. Without snapshots, the log grows without end |
+/// | [Snapshotting] | snapshots as a stream of bytes. Without any, the log is never compacted |
 /// | [Checkpointing] | snapshots as a directory, for state on disk such as RocksDB's |
 /// | [Incremental] | snapshots of the changes alone |
 /// | [Durable] | state on disk that a restart need not restore |

@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 /// Every call returns immediately. Its effect shows in [Node#state], and [Node#await] can wait for
 /// it. A call that is currently impossible has no effect. No call is lost, but calls made before
 /// the previous one was processed are coalesced.
-
 public interface Trigger {
     /// Campaigns now. Has no effect on a leader or on a member that is not eligible.
     ///

@@ -12,7 +12,6 @@ import org.slf4j.helpers.MessageFormatter;
 
 /// Puts the group before each message. Routine events such as elections are logged at DEBUG instead
 /// of INFO, because a host has them by the thousand.
-
 final class GroupLogger extends LegacyAbstractLogger {
     private static final long serialVersionUID = 1;
     private static final Logger LOG = LoggerFactory.getLogger("io.balsa.raft.group");

@@ -136,7 +136,8 @@ final class LeaderBalancer {
                 leaders == 0
                         ? "is needed for the quorum of " + lacking.size()
                         : "still leads " + leaders;
-        return "host %s %s groups, such as %s: they need more voters that work, on live hosts that are not drained"
+        return ("host %s %s groups, such as %s: they need more voters that work,"
+                        + " on live hosts that are not drained")
                 .formatted(
                         setup.id(),
                         problem,

@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 /// @param incarnation random, and different after each restart
 /// @param leaders how many groups it leads
 /// @param priority its priority as a leader, or [#DRAINING]
-
 record Ping(long incarnation, int leaders, int priority, String address) {
     /// The priority of a host that takes no leaders.
     static final int DRAINING = -1;

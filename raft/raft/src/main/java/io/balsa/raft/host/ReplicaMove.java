@@ -124,7 +124,8 @@ record ReplicaMove(
         }
         var unresponsive =
                 new RaftException.TimedOut(
-                        "the new replica on host %s has failed or does not respond: see that host's log, then retry"
+                        ("the new replica on host %s has failed or does not respond:"
+                                        + " see that host's log, then retry")
                                 .formatted(to));
         return node.membership()
                 .change(new MembershipChange.RemoveLearners(new TreeSet<>(Set.of(learner))))

@@ -3,10 +3,10 @@ package io.balsa.cli.backup;
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Option;
-/// The option that names the key of an encrypted backup.
 
 import java.nio.file.Path;
 
+/// The option that names the key of an encrypted backup.
 public final class KeyFileOption {
     @Option(
             names = "--key-file",

@@ -81,7 +81,6 @@ import java.util.function.Consumer;
 /// snapshot and a durable state machine's last applied entry, and replays the log as the commit
 /// index becomes known. For the same reason, a shutdown may abandon queued work after a short grace
 /// period; [#failAll] then fails the remaining futures.
-
 public final class Applier<R> {
     private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
 

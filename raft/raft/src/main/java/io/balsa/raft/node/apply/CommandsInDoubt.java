@@ -83,7 +83,8 @@ final class CommandsInDoubt<R> {
         } else {
             caller.fail(
                     new RaftException.OutcomeUnknown(
-                            "the leader changed before it responded; the command may have been applied"));
+                            "the leader changed before it responded; the command"
+                                    + " may have been applied"));
         }
     }
 

@@ -32,7 +32,9 @@ public final class RejectionExceptions {
             case Rejection.LogFull() ->
                     new RaftException.Overloaded(
                             "logBytesMax",
-                            "the logs on this host or on the leader's are too long (logBytesMax, or half of memoryBytesMax), and this one has yet to be compacted; back off and retry");
+                            "the logs on this host or on the leader's are too long"
+                                    + " (logBytesMax, or half of memoryBytesMax), and this one"
+                                    + " has yet to be compacted; back off and retry");
             case Rejection.DiskFull() ->
                     new RaftException.DiskFull(
                             "the leader's disk is full; free some space, then retry");

@@ -8,7 +8,6 @@ import java.util.function.LongSupplier;
 ///
 /// While the total is within the limit, any group may use more. Above it, only groups that hold
 /// less than an equal share may, so a busy group cannot take the space of the others. Thread-safe.
-
 public final class Budget {
     private final long bytesMax;
     private final LongSupplier reserved;

@@ -348,7 +348,8 @@ public final class RunningMember<R> {
             setup.environment()
                     .logger(LOG)
                     .warn(
-                            "member {} stops although its state machine or a callback has not returned",
+                            "member {} stops although its state machine or a"
+                                    + " callback has not returned",
                             setup.member());
         }
         var hasWritten = lanes.closeLog();

@@ -13,26 +13,6 @@ import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.machine.Machine.StorageFault;
 import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.spi.StateFiles.File;
-/// The snapshots and files of a [Checkpointing] state machine.
-///
-///     state/       the open state, which is replaced at each start
-///     checkpoint/  the checkpoint that is being stored
-///     blobs/       the files of snapshots, each named by a digest of its content
-///
-/// A snapshot's content only lists the files of a checkpoint, with the blob of each. Members that
-/// have a blob of the same name have the same bytes, so only the others are sent.
-///
-/// **Damage.** A blob is verified when it is sent, received or copied. One that is linked is
-// trusted
-/// at a start, which would otherwise read the whole state, but not when the state is rebuilt. The
-/// open state is replaced only once all blobs for it are in place.
-///
-/// **Crashes.** Blobs are durable before their snapshot is, and deleted only after a later one has
-/// replaced it. The other directories hold nothing that must survive.
-///
-/// **Threads.** The apply lane opens the state and makes checkpoints, the snapshot lane stores
-// them,
-/// and the transfer lane sends and receives. The lock guards the sets of blobs in use.
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,6 +43,24 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/// The snapshots and files of a [Checkpointing] state machine.
+///
+///     state/       the open state, which is replaced at each start
+///     checkpoint/  the checkpoint that is being stored
+///     blobs/       the files of snapshots, each named by a digest of its content
+///
+/// A snapshot's content only lists the files of a checkpoint, with the blob of each. Members that
+/// have a blob of the same name have the same bytes, so only the others are sent.
+///
+/// **Damage.** A blob is verified when it is sent, received or copied. One that is linked is
+/// trusted at a start, which would otherwise read the whole state, but not when the state is
+/// rebuilt. The open state is replaced only once all blobs for it are in place.
+///
+/// **Crashes.** Blobs are durable before their snapshot is, and deleted only after a later one has
+/// replaced it. The other directories hold nothing that must survive.
+///
+/// **Threads.** The apply lane opens the state and makes checkpoints, the snapshot lane stores
+/// them, and the transfer lane sends and receives. The lock guards the sets of blobs in use.
 final class Checkpoints implements StateFiles.Owner, StateFiles {
     private static final int DIGEST_BYTES = 20;
     private static final Pattern BLOB = Pattern.compile("[0-9a-f]{40}");

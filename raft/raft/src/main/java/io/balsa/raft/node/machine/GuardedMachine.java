@@ -54,14 +54,16 @@ final class GuardedMachine<R> implements Machine<R> {
         this.machine = machine;
         if (machine instanceof Durable && machine instanceof ExactlyOnce) {
             throw new IllegalArgumentException(
-                    "a Durable state machine would be ahead of its sessions after a restart: implement Checkpointing instead");
+                    "a Durable state machine would be ahead of its sessions after a"
+                            + " restart: implement Checkpointing instead");
         }
         if (machine instanceof Checkpointing checkpointing) {
             if (machine instanceof Snapshotting
                     || machine instanceof Durable
                     || directory == null) {
                 throw new IllegalArgumentException(
-                        "a Checkpointing state machine needs a data directory, and cannot be Snapshotting or Durable too");
+                        "a Checkpointing state machine needs a data directory, and"
+                                + " cannot be Snapshotting or Durable too");
             }
             checkpoints = new Checkpoints(checkpointing, directory);
         } else {
@@ -134,7 +136,12 @@ final class GuardedMachine<R> implements Machine<R> {
                 isStorageFault(thrown)
                         ? place
                         : place
-                                + ". If the command is the cause, every member stops at it, now and on every restart: on all members, change apply to return an error result for such a command. If this member's disk is the cause, fix the disk instead, because an error result would make the members diverge");
+                                + ". If the command is the cause, every member stops"
+                                + " at it, now and on every restart: on all members,"
+                                + " change apply to return an error result for such a"
+                                + " command. If this member's disk is the cause, fix"
+                                + " the disk instead, because an error result would"
+                                + " make the members diverge");
     }
 
     private RuntimeException ofChange(Callbacks.Failure failure, String place) {
@@ -155,7 +162,8 @@ final class GuardedMachine<R> implements Machine<R> {
     public void restore(InputStream in) throws IOException {
         if (snapshots == null) {
             throw new UnsupportedOperationException(
-                    "this state machine does not support snapshots and cannot be restored from one");
+                    "this state machine does not support snapshots and cannot be"
+                            + " restored from one");
         }
         try {
             Callbacks.run("restore", () -> snapshots.restore(Callbacks.shield(in)));

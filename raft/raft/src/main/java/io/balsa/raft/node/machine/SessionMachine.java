@@ -171,7 +171,8 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
         return new Refusal(
                 new RaftException.SessionExpired(
                         why
-                                + " (sessionBytesMax): check the state before proposing it again with a new request id"));
+                                + " (sessionBytesMax): check the state before"
+                                + " proposing it again with a new request id"));
     }
 
     // ---- Snapshots ----

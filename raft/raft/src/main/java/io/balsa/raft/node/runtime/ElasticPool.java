@@ -1,10 +1,6 @@
 package io.balsa.raft.node.runtime;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
-/// A pool for application code that keeps `size` threads at work, however many are stuck in it.
-///
-/// While tasks wait, it checks regularly which threads have been in one task for long, and adds a
-/// thread for each. They end when the stuck ones return. An idle pool checks nothing.
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,6 +11,10 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
+/// A pool for application code that keeps `size` threads at work, however many are stuck in it.
+///
+/// While tasks wait, it checks regularly which threads have been in one task for long, and adds a
+/// thread for each. They end when the stuck ones return. An idle pool checks nothing.
 public final class ElasticPool implements Executor, AutoCloseable {
     /// Ten times a slice of the apply lane.
     private static final long STUCK_NANOS = 100_000_000;

@@ -98,7 +98,7 @@ final class OutgoingSnapshot implements AutoCloseable {
     }
 
     SnapshotTransfer progress(long arrivedBytes) {
-        return new SnapshotTransfer(fileBytes, snapshot.id(), arrivedBytes);
+        return new SnapshotTransfer(fileBytes + snapshot.id().bytes(), arrivedBytes);
     }
 
     /// Null if no such file is offered.

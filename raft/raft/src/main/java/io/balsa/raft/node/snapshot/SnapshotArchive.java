@@ -21,16 +21,15 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
-/// A snapshot with its files in one ZIP file, from which a new group can be created.
-///
-/// The entry `last` has the term and the index of the snapshot's last entry, `snapshot` its
-// content,
-/// and `files/…` the state machine's files.
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
+/// A snapshot with its files in one ZIP file, from which a new group can be created.
+///
+/// The entry `last` has the term and the index of the snapshot's last entry, `snapshot` its
+/// content, and `files/…` the state machine's files.
 public final class SnapshotArchive {
     private static final String LAST = "last";
     private static final String SNAPSHOT = "snapshot";

@@ -12,9 +12,6 @@ import io.balsa.raft.transport.protocol.MalformedFrame;
 import io.balsa.raft.transport.protocol.ScratchBuffer;
 import io.balsa.raft.transport.protocol.TrafficKind;
 import io.balsa.raft.transport.v1.Wire;
-/// Sends the members' messages through an application's [Transport], each as one frame.
-///
-/// That transport is application code, so it is called on a lane of its own.
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +27,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
+/// Sends the members' messages through an application's [Transport], each as one frame.
+///
+/// That transport is application code, so it is called on a lane of its own.
 public final class EncodingTransport implements PeerTransport {
     /// Further messages are dropped.
     private static final long QUEUED_BYTES_MAX = 64L << 20;

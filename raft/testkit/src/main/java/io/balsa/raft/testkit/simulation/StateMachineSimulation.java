@@ -42,8 +42,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/// Runs an application's state machine in simulated groups, under crashes, partitions, faulty disks,
-/// snapshots and membership changes.
+/// Runs an application's state machine in simulated groups, under crashes, partitions, faulty
+/// disks, snapshots and membership changes.
 ///
 ///     StateMachineSimulation.of(Bank::new)
 ///             .commands(random -> Bank.transfer(random.nextInt(4), random.nextInt(4), 10))

@@ -85,7 +85,7 @@ class FileTransferTest {
 
         group.pass(SECOND);
 
-        assertThat(progress().bytes()).isGreaterThan(all + progress().id().bytes());
+        assertThat(progress().bytes()).isGreaterThan(all);
         assertThat(progress().arrivedBytes()).isStrictlyBetween(all - lacking, all);
         awaitCatchUp();
         var throttled = lacking - LIMITS.windowBytes() - LIMITS.chunkBytes();
