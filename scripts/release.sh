@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds the files of a release from the current commit, into target/release:
 #
-#   balsa-VERSION.tar.gz          the server and the CLI, for any system with Java 25
+#   balsa-VERSION.tar.gz          the server and the CLI, for Linux or macOS with Java 25
 #   balsa_VERSION_ARCH.deb        the same with a Java runtime and a systemd unit
 #   balsa-VERSION-maven.tar.gz    the jars with sources, javadoc and POMs, as a Maven repository
 #   balsa-VERSION.cdx.json        the SBOM of the packages (CycloneDX)

@@ -41,7 +41,7 @@ write_javadoc() {
   ./balsa --version >/dev/null
   { read -r build && read -r _ && read -r jdk; } <target/app/current
   shopt -s nullglob # Generated packages have no sources here.
-  for module in client raft/{core,log,node,member,host,micrometer,tls} raft/transport*; do
+  for module in client raft/{core,raft,micrometer} raft/transport*; do
     for package in $(packages "$module"); do
       files+=("$module/src/main/java/${package//.//}"/*.java)
     done

@@ -26,6 +26,30 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install -y etcd-server
       - run: .ci/run
 
+  other-systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-2025, macos-15]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      # What Java teams run on their own machines: the library, the embedded member and the JUnit extension.
+      - run: >
+          mvn -B -ntp verify -DskipChecks -am
+          -pl examples/replicated-counter,examples/sharded-kv,integrations/junit,server/embedded,tests/windows
+          -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+          -Dit.test=BalsaClusterIT,BankIT,OperationsIT,RaftHostIT,RaftMemberIT,ShardedStoreIT,WindowsIT
+
   site:
     runs-on: ubuntu-24.04
     timeout-minutes: 15

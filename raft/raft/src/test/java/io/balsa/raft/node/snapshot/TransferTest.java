@@ -245,18 +245,20 @@ class TransferTest {
     }
 
     @Test
-    void refusesABlockThatIsTooLargeOrOutsideAnOfferedFile() {
+    void refusesABlockThatIsTooLargeOrOutsideAnOfferedFile() throws IOException {
         add("file", 100_000);
         interrupt();
         group.copies = sent -> sent.to().equals(leader.id) ? 1 : 0;
-        var snapshot =
-                Manifest.fileOf(requireNonNull(leader.sender.progress().get(follower.id)).id());
+        String snapshot;
+        try (var latest = requireNonNull(leader.store.open())) {
+            snapshot = Manifest.fileOf(latest.id()).name();
+        }
 
         for (var request :
                 List.of(
                         new BlockRequest("file", 0, StateFiles.BLOCK_BYTES_MAX + 1, true),
                         new BlockRequest("file", Long.MAX_VALUE, 10, true),
-                        new BlockRequest(snapshot.name(), BYTES, 1, true))) {
+                        new BlockRequest(snapshot, BYTES, 1, true))) {
             follower.send(leader.id, request);
             group.step();
             assertThat(group.sent)
