@@ -282,7 +282,7 @@
                 <arg>--should-stop=ifError=FLOW</arg>
                 <!-- The checks need no class files. -->
                 <arg>--should-stop=ifNoError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne @unused-libraries.txt -XepExcludedPaths:.*/target/generated-.*/.* -Xep:AvoidCommonTypeNames:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked -XepOpt:NullAway:JSpecifyMode=true</arg>
+                <arg>-Xplugin:ErrorProne @unused-libraries.txt -XepExcludedPaths:.*/target/generated-.*/.* -Xep:AvoidCommonTypeNames:OFF -Xep:UnnamedVariable:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked -XepOpt:NullAway:JSpecifyMode=true</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

@@ -51,19 +51,16 @@ public final class BalsaClient implements AutoCloseable {
         }
     }
 
-    static {
-        Clients.register(
-                new Clients.Access() {
-                    @Override
-                    public BalsaClient create(CallContext context) {
-                        return new BalsaClient(context);
-                    }
+    static final class Access implements Clients.Access {
+        @Override
+        public BalsaClient create(CallContext context) {
+            return new BalsaClient(context);
+        }
 
-                    @Override
-                    public CallContext contextOf(BalsaClient client) {
-                        return client.callContext;
-                    }
-                });
+        @Override
+        public CallContext contextOf(BalsaClient client) {
+            return client.callContext;
+        }
     }
 
     private BalsaClient(CallContext callContext) {

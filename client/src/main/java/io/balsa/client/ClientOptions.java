@@ -1,5 +1,7 @@
 package io.balsa.client;
 
+import io.balsa.client.call.Clients;
+
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
@@ -31,6 +33,11 @@ public final class ClientOptions {
         @Nullable AdminToken adminToken;
         @Nullable Login login;
         CallObserver observer = attempt -> {};
+    }
+
+    static {
+        // Here, because options exist before any client does.
+        Clients.register(new BalsaClient.Access());
     }
 
     private ClientOptions(Values values) {

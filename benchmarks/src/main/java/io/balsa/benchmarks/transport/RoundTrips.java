@@ -3,9 +3,9 @@ package io.balsa.benchmarks.transport;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
 
-import io.balsa.raft.GroupId;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.LogSlice;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;

@@ -9,8 +9,6 @@ import io.balsa.client.internal.InProcessTransport;
 
 import org.jspecify.annotations.Nullable;
 
-import java.lang.invoke.MethodHandles;
-
 /// What the client's other packages, the embedded server and the simulator need of [BalsaClient]
 /// beyond its API. It works like the JDK's `SharedSecrets`.
 public final class Clients {
@@ -35,11 +33,6 @@ public final class Clients {
 
     public static BalsaClient inProcess(
             ClientOptions options, InProcessTransport transport, ClientRuntime runtime) {
-        try {
-            MethodHandles.lookup().ensureInitialized(BalsaClient.class);
-        } catch (IllegalAccessException impossible) {
-            throw new IllegalStateException("BalsaClient is public", impossible);
-        }
         return requireNonNull(access).create(CallContext.of(options, runtime, transport));
     }
 

@@ -1,5 +1,6 @@
 package io.balsa.raft;
 
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 
 import java.util.Map;

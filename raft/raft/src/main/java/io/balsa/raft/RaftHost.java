@@ -1,6 +1,7 @@
 package io.balsa.raft;
 
 import io.balsa.raft.host.ReplicaIds;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 
 import java.nio.file.Path;

@@ -10,6 +10,7 @@ import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.MemorySnapshots;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.Node;
 import io.balsa.raft.node.RaftSetup;

@@ -5,6 +5,7 @@ import static java.util.Collections.unmodifiableSortedMap;
 import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.FollowerProgress;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;

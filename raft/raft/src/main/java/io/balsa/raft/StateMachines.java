@@ -1,5 +1,7 @@
 package io.balsa.raft;
 
+import io.balsa.raft.model.GroupId;
+
 /// Creates the state machines of a host's replicas.
 ///
 /// Calls for one group are made one after the other, calls for different groups concurrently. One

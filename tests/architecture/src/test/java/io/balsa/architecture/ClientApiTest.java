@@ -5,16 +5,9 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaCodeUnit;
-import com.tngtech.archunit.core.domain.JavaMember;
-import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.domain.JavaType;
-import com.tngtech.archunit.core.domain.properties.HasModifiers;
 
 import org.junit.jupiter.api.Test;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Predicate;
 
 /// The client is a guest in other people's class paths. Its artifact relocates the libraries that
@@ -49,16 +42,12 @@ class ClientApiTest {
 
     @Test
     void mentionsNoRelocatedType() {
-        assertThat(mentions(RELOCATED)).isEmpty();
+        assertThat(PublicApi.mentions(API, RELOCATED)).isEmpty();
     }
 
-    /// Java has no access level for these, which other packages of Balsa call. Their javadoc says
-    /// so.
     @Test
-    void mentionsPlumbingOnlyWhereTheClientIsAssembled() {
-        assertThat(mentions(PLUMBING))
-                .allMatch(member -> member.matches(".*\\.(BalsaClient\\.of|<init>)\\(.*"))
-                .hasSize(6);
+    void mentionsNoInternalType() {
+        assertThat(PublicApi.mentions(API, PLUMBING)).isEmpty();
     }
 
     /// SLF4J is not relocated, and an application may have version 1.7.
@@ -74,45 +63,5 @@ class ClientApiTest {
                                                 .matches("at[A-Z].*|isEnabledForLevel|make.*"))
                                 .map(call -> call.getOriginOwner().getSimpleName()))
                 .containsOnly("LogFields");
-    }
-
-    private static List<String> mentions(Predicate<JavaClass> forbidden) {
-        var api = Classes.BALSA.stream().filter(API).filter(ClientApiTest::isVisible).toList();
-        var violations = new ArrayList<String>();
-        for (var type : api) {
-            var supertypes = new ArrayList<JavaType>(type.getInterfaces());
-            type.getSuperclass().ifPresent(supertypes::add);
-            if (supertypes.stream()
-                    .flatMap(each -> each.getAllInvolvedRawTypes().stream())
-                    .anyMatch(forbidden)) {
-                violations.add(type.getName());
-            }
-            type.getMembers().stream()
-                    .filter(member ->
-                            isPublicOrProtected(member)
-                                    && mentioned(member).stream().anyMatch(forbidden))
-                    .forEach(member -> violations.add(member.getFullName()));
-        }
-
-        assertThat(api).extracting(JavaClass::getSimpleName).contains("Keys", "BalsaCluster");
-        return violations;
-    }
-
-    private static List<JavaClass> mentioned(JavaMember member) {
-        var types = new ArrayList<>(member.getAllInvolvedRawTypes());
-        if (member instanceof JavaCodeUnit code) {
-            types.addAll(code.getExceptionTypes());
-        }
-        return types;
-    }
-
-    private static boolean isVisible(JavaClass type) {
-        return isPublicOrProtected(type)
-                && type.getEnclosingClass().map(ClientApiTest::isVisible).orElse(true);
-    }
-
-    private static boolean isPublicOrProtected(HasModifiers element) {
-        return element.getModifiers().contains(JavaModifier.PUBLIC)
-                || element.getModifiers().contains(JavaModifier.PROTECTED);
     }
 }

@@ -1,5 +1,6 @@
 package io.balsa.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -71,16 +72,19 @@ class ModuleDependenciesTest {
         slices().matching("io.balsa.kv.(**)").should().beFreeOfCycles().check(store);
     }
 
-    /// The root package of the node holds the public types that all subpackages use. Its facade,
-    /// `RaftNode`, starts and calls the `loop` package; no other dependency may close a cycle.
+    /// The root package of the node holds the values that all subpackages use. Its facade, `Node`,
+    /// and `RaftSetup` assemble them; no other dependency may close a cycle.
     @Test
     void nodePackagesAreFreeOfCyclesExceptForTheFacade() {
         var root = "io.balsa.raft.node";
+        var facade = root + ".(RaftSetup|Node(Await|Membership|Switches|Trigger)?)([$].*)?";
 
         slices().matching("io.balsa.raft.(**)")
                 .should()
                 .beFreeOfCycles()
-                .ignoreDependency(resideInAPackage(root), resideInAPackage(root + ".loop"))
+                .ignoreDependency(
+                        describe("assemble a member", type -> type.getName().matches(facade)),
+                        alwaysTrue())
                 .check(Classes.BALSA.that(resideInAPackage(root + "..")));
     }
 

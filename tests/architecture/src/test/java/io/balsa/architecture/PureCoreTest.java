@@ -1,7 +1,6 @@
 package io.balsa.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -16,7 +15,7 @@ import java.util.Set;
 /// Checks that the protocol core depends only on its inputs.
 class PureCoreTest {
     private static final JavaClasses CORE =
-            Classes.BALSA.that(resideInAPackage("io.balsa.raft.core.."));
+            Classes.BALSA.that(resideInAnyPackage("io.balsa.raft.core..", "io.balsa.raft.model.."));
 
     /// These methods create sets and maps whose order differs from one run to the next.
     private static final Set<String> SALTED = Set.of("of", "ofEntries", "entry", "copyOf");
@@ -28,6 +27,7 @@ class PureCoreTest {
                 .onlyDependOnClassesThat(
                         resideInAnyPackage(
                                 "io.balsa.raft.core",
+                                "io.balsa.raft.model",
                                 "java.lang",
                                 "java.lang.invoke",
                                 "java.lang.runtime",

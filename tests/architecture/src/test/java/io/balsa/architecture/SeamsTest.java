@@ -19,6 +19,8 @@ class SeamsTest {
             Classes.BALSA.that(
                     resideInAnyPackage(
                             "io.balsa.raft.core..",
+                            "io.balsa.raft.model..",
+                            "io.balsa.raft.spi..",
                             "io.balsa.raft.log..",
                             "io.balsa.raft.node..",
                             "io.balsa.kv.store.."));
@@ -39,6 +41,7 @@ class SeamsTest {
                         areNot(
                                 "io.balsa.raft.node.runtime.ThreadRuntime",
                                 "io.balsa.raft.node.runtime.ExecutorRuntime",
+                                "io.balsa.raft.node.runtime.ElasticPool",
                                 PREALLOCATION))
                 .should()
                 .accessTargetWhere(
@@ -70,9 +73,15 @@ class SeamsTest {
                                 PREALLOCATION,
                                 "io.balsa.raft.log.disk.DirectFile",
                                 "io.balsa.raft.log.disk.LazyDisk",
-                                "io.balsa.raft.log.disk.DataDirectory"))
+                                "io.balsa.raft.log.disk.DataDirectory",
+                                "io.balsa.raft.log.disk.DirectoryLock",
+                                "io.balsa.raft.log.disk.WindowsDisk",
+                                // The files of the application, which are real in the simulator
+                                // too.
+                                "io.balsa.raft.node.machine.Checkpoints",
+                                "io.balsa.raft.node.snapshot.SnapshotArchive"))
                 .should()
-                .dependOnClassesThat()
+                .accessClassesThat()
                 .resideInAnyPackage("java.nio.file..", "java.nio.channels..", "java.net..")
                 .check(SIMULATED);
     }

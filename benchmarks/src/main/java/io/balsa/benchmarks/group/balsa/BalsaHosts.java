@@ -1,10 +1,10 @@
 package io.balsa.benchmarks.group.balsa;
 
 import io.balsa.benchmarks.group.HostContender;
-import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.RaftMember;
 import io.balsa.raft.RaftNode;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
 

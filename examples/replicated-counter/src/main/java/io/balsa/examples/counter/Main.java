@@ -12,8 +12,7 @@ import java.io.InputStreamReader;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionException;
 
-/// Runs one member. It adds the numbers in its input, and prints the counter for an empty line. The
-/// arguments are its id, all members as `1=host:port,2=host:port`, and its data directory.
+/// Adds each number of its input, and reads at an empty line. Arguments: id, members, directory.
 public final class Main {
     private Main() {}
 

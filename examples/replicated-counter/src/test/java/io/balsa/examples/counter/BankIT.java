@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.Consistency;
-import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.RaftMember;
@@ -16,6 +15,7 @@ import io.balsa.raft.RaftMemberBuilder;
 import io.balsa.raft.RaftNode;
 import io.balsa.raft.RequestId;
 import io.balsa.raft.RequestOptions;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.testkit.contract.Polling;
@@ -101,8 +101,8 @@ class BankIT {
     @Test
     void aRetryGetsTheFirstResultOnAnyMemberAndAfterARestart() throws IOException {
         var id = node(1).newRequestId();
-        var impatient = RequestOptions.DEFAULT.exactlyOnce(id).withTimeout(Duration.ofNanos(1));
-        node(1).propose(PAYMENT, impatient).exceptionally(_ -> null).join();
+        var brief = RequestOptions.DEFAULT.exactlyOnce(id).withTimeout(Duration.ofNanos(1));
+        node(1).propose(PAYMENT, brief).exceptionally(_ -> null).join();
 
         assertThat(proposeOnce(node(2), PAYMENT, id)).isTrue();
         assertThat(proposeOnce(node(3), PAYMENT, id)).isTrue();

@@ -1,6 +1,6 @@
 package io.balsa.examples.sharded;
 
-import io.balsa.raft.GroupId;
+import io.balsa.raft.model.GroupId;
 
 import java.io.IOException;
 import java.net.URI;

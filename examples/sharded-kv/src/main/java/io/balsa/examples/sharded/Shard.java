@@ -3,7 +3,6 @@ package io.balsa.examples.sharded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.examples.matching.machine.Command;
 import io.balsa.raft.Batching;
 import io.balsa.raft.Checkpointing;
 
@@ -45,7 +44,7 @@ final class Shard implements Batching<Long>, Checkpointing {
     }
 
     @Override
-    public List<Long> applyAll(List<Command> commands) throws RocksDBException {
+    public List<Long> applyAll(List<Batching.Command> commands) throws RocksDBException {
         var results = new ArrayList<Long>();
         try (var batch = new WriteBatch()) {
             for (var command : commands) {

@@ -3,11 +3,11 @@ package io.balsa.examples.sharded;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.Consistency;
-import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.RaftNode;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateMachines;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 
 import java.io.IOException;

@@ -25,6 +25,7 @@ import java.util.function.LongSupplier;
 ///     database.damaged  a corrupt one, quarantined
 ///     database.old      one that is being deleted
 ///     unusable.txt      why the log must not be opened again
+@SuppressWarnings("exports") // Only the library calls the methods of its interface.
 public final class RocksLogFiles implements LogFiles {
     private static final String DATABASE = "database";
     private static final String NEW = DATABASE + ".new";

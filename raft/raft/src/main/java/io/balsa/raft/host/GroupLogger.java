@@ -1,6 +1,6 @@
 package io.balsa.raft.host;
 
-import io.balsa.raft.GroupId;
+import io.balsa.raft.model.GroupId;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

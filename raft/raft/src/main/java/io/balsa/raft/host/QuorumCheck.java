@@ -1,8 +1,8 @@
 package io.balsa.raft.host;
 
-import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.DiskState;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;

@@ -2,11 +2,11 @@ package io.balsa.raft.host;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.Subscription;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.model.Role;

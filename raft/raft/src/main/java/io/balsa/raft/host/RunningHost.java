@@ -3,7 +3,6 @@ package io.balsa.raft.host;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import io.balsa.raft.GroupId;
 import io.balsa.raft.HostStatus;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftHost;
@@ -12,6 +11,7 @@ import io.balsa.raft.RaftState;
 import io.balsa.raft.Subscription;
 import io.balsa.raft.log.shared.SharedLog;
 import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.node.PeerMessage;

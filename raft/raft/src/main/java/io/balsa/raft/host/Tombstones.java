@@ -2,8 +2,8 @@ package io.balsa.raft.host;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.GroupId;
 import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 
 import java.io.IOException;

@@ -163,7 +163,7 @@ public final class NodeAwait implements Await {
                                                         || !StatePublisher.isSame(state, next),
                                         Nanos.of(timeout),
                                         changed);
-                                var repeated =
+                                var unusedRepetition =
                                         changed.thenRun(
                                                 () -> check(what, condition, timeout, future));
                             }

@@ -2,7 +2,6 @@ package io.balsa.raft.node;
 
 import static io.balsa.raft.core.Check.check;
 
-import io.balsa.raft.GroupId;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.core.Rejection;
@@ -10,6 +9,7 @@ import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipChange;
 import io.balsa.raft.model.MembershipEntry;

@@ -1,6 +1,6 @@
 package io.balsa.raft.node;
 
-import io.balsa.raft.GroupId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 
 import java.util.Set;

@@ -1,6 +1,5 @@
 package io.balsa.raft.node;
 
-import io.balsa.raft.GroupId;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.ProtocolOptions;
@@ -8,6 +7,7 @@ import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.CheckedLogStore;
 import io.balsa.raft.log.snapshot.CheckedSnapshotStore;
 import io.balsa.raft.log.snapshot.SnapshotStore;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.node.hosting.Host;

@@ -2,7 +2,7 @@ package io.balsa.raft.node;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.GroupId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 
 import org.slf4j.Logger;

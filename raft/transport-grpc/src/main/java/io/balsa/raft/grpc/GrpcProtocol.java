@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /// Frames over gRPC. Each stream is one long-lived call.
+@SuppressWarnings("exports") // Only the library calls the methods of its interface.
 public final class GrpcProtocol implements TransportProtocol {
     /// The flow-control window. It is fixed, because gRPC's automatic tuning costs one ping per
     /// round trip.

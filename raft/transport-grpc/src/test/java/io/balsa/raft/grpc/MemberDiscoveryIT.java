@@ -2,7 +2,7 @@ package io.balsa.raft.grpc;
 
 import static io.balsa.raft.testkit.contract.Polling.until;
 
-import io.balsa.raft.GroupId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.testkit.network.Mailbox;

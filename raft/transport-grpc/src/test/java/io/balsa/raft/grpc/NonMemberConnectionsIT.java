@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.balsa.raft.GroupId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerTransport.Link;

@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 
 /// Frames over HTTP/1.1 (RFC 9112). Each stream is a connection, and each frame a request.
+@SuppressWarnings("exports") // Only the library calls the methods of its interface.
 public final class HttpProtocol implements TransportProtocol {
     private static final int HEAD_BYTES_MAX = 4 << 10;
 

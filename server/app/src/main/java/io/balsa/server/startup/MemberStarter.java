@@ -4,7 +4,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.model.LazyResult;
-import io.balsa.raft.GroupId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.transport.TransportTiming;

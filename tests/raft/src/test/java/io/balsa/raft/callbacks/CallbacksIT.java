@@ -10,9 +10,9 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.Consistency;
-import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.callbacks.Fault.Kind;
+import io.balsa.raft.model.GroupId;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,5 @@
 package io.balsa.raft.callbacks;
 
-import io.balsa.kv.store.command.Command;
 import io.balsa.raft.Batching;
 import io.balsa.raft.Checkpointing;
 import io.balsa.raft.Digesting;
@@ -122,7 +121,7 @@ final class Counters {
         }
 
         @Override
-        public List<Long> applyAll(List<Command> commands) {
+        public List<Long> applyAll(List<Batching.Command> commands) {
             fault.in("Batching#applyAll");
             return commands.stream().map(each -> apply(each.id(), each.bytes())).toList();
         }

@@ -2,10 +2,10 @@ package io.balsa.raft.callbacks;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateMachines;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.spi.Transport;
 

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.Consistency;
 import io.balsa.raft.Durable;
-import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.RaftMember;
 import io.balsa.raft.RaftMemberBuilder;
@@ -18,6 +17,7 @@ import io.balsa.raft.StateView;
 import io.balsa.raft.callbacks.Fault.Kind;
 import io.balsa.raft.log.MemoryLog;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;

@@ -4,11 +4,11 @@ import static io.balsa.raft.callbacks.Hosts.BYSTANDER;
 import static io.balsa.raft.callbacks.Hosts.VICTIM;
 
 import io.balsa.raft.Consistency;
-import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.RaftNode;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.RequestOptions;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.Node;
 
@@ -22,6 +22,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /// The life of a replica on host 1, in which every callback is called: it is added with a snapshot,
@@ -69,7 +70,7 @@ final class Life {
             if (node.isPresent()) {
                 return node.get();
             }
-            Thread.sleep(10);
+            pause();
         }
     }
 
@@ -178,8 +179,15 @@ final class Life {
             } catch (ExecutionException failure) {
                 hasSeenTheException |= isCausedBy(failure, fault.thrown);
 
-                Thread.sleep(50);
+                pause();
             }
+        }
+    }
+
+    private static void pause() throws InterruptedException {
+        LockSupport.parkNanos(20_000_000);
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
         }
     }
 }

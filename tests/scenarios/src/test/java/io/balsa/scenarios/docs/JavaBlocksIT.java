@@ -52,8 +52,7 @@ class JavaBlocksIT {
             """
             import module java.base;
             import io.balsa.client.BalsaClient;
-            import io.balsa.raft.member.*;
-            import io.balsa.raft.node.*;
+            import io.balsa.raft.*;
 
             class Fragment {
                 static final long id = Long.getLong("id", 0);

@@ -1,9 +1,9 @@
 package io.balsa.verification.host;
 
 import io.balsa.raft.Consistency;
-import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftNode;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.history.Register.Action;
 import io.balsa.raft.testkit.history.Register.Result;

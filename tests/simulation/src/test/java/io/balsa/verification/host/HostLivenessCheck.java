@@ -1,7 +1,7 @@
 package io.balsa.verification.host;
 
-import io.balsa.raft.GroupId;
 import io.balsa.raft.model.FollowerProgress;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.testkit.checker.Violation;
 

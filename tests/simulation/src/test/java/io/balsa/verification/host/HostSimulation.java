@@ -1,8 +1,8 @@
 package io.balsa.verification.host;
 
-import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.host.HostOptions;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.simulation.FileCorruption;

@@ -3,7 +3,6 @@ package io.balsa.verification.host;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.Consistency;
-import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.RaftNode;
 import io.balsa.raft.RaftState;
@@ -14,6 +13,7 @@ import io.balsa.raft.host.HostDisk;
 import io.balsa.raft.host.HostSetup;
 import io.balsa.raft.host.RunningHost;
 import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.Node;
 import io.balsa.raft.node.NodeLimits;

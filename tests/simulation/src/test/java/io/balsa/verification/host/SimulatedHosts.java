@@ -1,11 +1,11 @@
 package io.balsa.verification.host;
 
-import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.host.HostOptions;
 import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.Role;

@@ -1,9 +1,9 @@
 package io.balsa.verification.host;
 
-import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.checker.Violation;
 

@@ -120,6 +120,8 @@ public final class RunningMember<R> {
         inbox.put(new Inbox.Item.LaneEvent<>(event));
     }
 
+    /// Starts a member.
+    ///
     /// @param applied see [Machine#applied]
     public static <R> RunningMember<R> start(RaftSetup<R> setup, EntryId applied) {
         var runningMember = new RunningMember<>(setup, applied);
@@ -184,6 +186,8 @@ public final class RunningMember<R> {
         return lanes.exportSnapshot(archive);
     }
 
+    /// Asks the leader for its snapshot.
+    ///
     /// @param isDamaged whether this member's latest snapshot is useless
     public void fetchSnapshot(boolean isDamaged) {
         var state = state();

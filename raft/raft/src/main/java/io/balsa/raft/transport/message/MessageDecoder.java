@@ -2,7 +2,6 @@ package io.balsa.raft.transport.message;
 
 import static io.balsa.raft.transport.protocol.MalformedFrame.require;
 
-import io.balsa.raft.GroupId;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.core.Check.BrokenInvariant;
 import io.balsa.raft.core.Message;
@@ -15,6 +14,7 @@ import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.node.PeerMessage;

@@ -2,8 +2,8 @@ package io.balsa.raft.transport.message;
 
 import static io.balsa.raft.core.Check.check;
 
-import io.balsa.raft.GroupId;
 import io.balsa.raft.core.Message;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.spi.Entry;
 

@@ -2,7 +2,7 @@ package io.balsa.raft.transport.socket;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.GroupId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.RateLimitedLog;

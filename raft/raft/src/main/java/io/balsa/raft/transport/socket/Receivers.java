@@ -1,6 +1,6 @@
 package io.balsa.raft.transport.socket;
 
-import io.balsa.raft.GroupId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerTransport.Receiver;
 import io.balsa.raft.transport.message.MessageDecoder;

@@ -2,7 +2,6 @@ package io.balsa.raft.node.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.RaftState.FollowerStatus;
 import io.balsa.raft.RaftState.LogState;
@@ -11,6 +10,7 @@ import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.FollowerProgress;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipEntry;

@@ -2,7 +2,6 @@ package io.balsa.raft.testkit.contract;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.raft.GroupId;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.core.Readiness;
@@ -12,6 +11,7 @@ import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.LogSlice;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;

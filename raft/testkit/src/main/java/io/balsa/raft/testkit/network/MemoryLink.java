@@ -2,7 +2,7 @@ package io.balsa.raft.testkit.network;
 
 import static io.balsa.raft.core.Check.check;
 
-import io.balsa.raft.GroupId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerTransport;

@@ -1,7 +1,7 @@
 package io.balsa.raft.testkit.simulation;
 
-import io.balsa.raft.GroupId;
 import io.balsa.raft.StateMachine;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.node.NodeLimits;

@@ -4,7 +4,7 @@ import static io.balsa.raft.core.Check.check;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.raft.GroupId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerTransport;

@@ -3,10 +3,10 @@ package io.balsa.raft.testkit.world;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.raft.GroupId;
 import io.balsa.raft.core.Check;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.LogSlice;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;

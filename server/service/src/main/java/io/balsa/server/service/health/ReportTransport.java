@@ -2,8 +2,8 @@ package io.balsa.server.service.health;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 
-import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftState;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerTransport;

@@ -5,11 +5,11 @@ import static io.balsa.raft.model.LogTrust.UNPROVEN;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.GroupId;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.RaftState.LogState;
 import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;

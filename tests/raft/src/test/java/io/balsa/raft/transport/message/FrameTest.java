@@ -3,7 +3,7 @@ package io.balsa.raft.transport.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.raft.GroupId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.transport.protocol.OutboundFrame;

@@ -9,7 +9,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 
-import io.balsa.raft.GroupId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.transport.protocol.FrameChecksum;
 import io.balsa.raft.transport.protocol.MalformedFrame;

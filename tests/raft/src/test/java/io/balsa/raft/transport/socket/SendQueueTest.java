@@ -2,7 +2,7 @@ package io.balsa.raft.transport.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.GroupId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.transport.TransportLimits;
 import io.balsa.raft.transport.message.OutboundMessage;

@@ -1,6 +1,6 @@
 package io.balsa.raft.transport.tcp;
 
-import io.balsa.raft.GroupId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.contract.TransportContract;
 import io.balsa.raft.testkit.network.Mailbox;

@@ -1,4 +1,4 @@
-package io.balsa.raft;
+package io.balsa.raft.model;
 
 /// Identifies a Raft group among those that share a process and its connections.
 public record GroupId(long value) {
