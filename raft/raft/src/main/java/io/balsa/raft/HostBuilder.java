@@ -112,15 +112,22 @@ public abstract sealed class HostBuilder<B extends HostBuilder<B>>
 
     /// The default is 100 ms. Use the same everywhere.
     public B heartbeatInterval(Duration interval) {
-        heartbeatInterval = interval;
+        heartbeatInterval = checkTime(interval);
         return self();
     }
 
     /// How long the leader may be silent. Each timeout is randomized between this and twice as
     /// much. It should be ten heartbeat intervals; the default is 1 s. Use the same everywhere.
     public B electionTimeout(Duration timeout) {
-        electionTimeout = timeout;
+        electionTimeout = checkTime(timeout);
         return self();
+    }
+
+    private static Duration checkTime(Duration time) {
+        if (!time.isPositive() || time.toDays() > 0) {
+            throw new IllegalArgumentException("expected a positive time below a day, got " + time);
+        }
+        return time;
     }
 
     /// The timeout of a request without one of its own. The default is 10 s.
@@ -222,7 +229,10 @@ public abstract sealed class HostBuilder<B extends HostBuilder<B>>
 
     /// Uses gRPC or HTTP on Balsa's connections, instead of plain frames. Use the same everywhere.
     public B protocol(Transport.Protocol protocol) {
-        this.protocol = (TransportProtocol) protocol;
+        if (!(protocol instanceof TransportProtocol known)) {
+            throw new IllegalArgumentException("for a protocol of your own, implement Transport");
+        }
+        this.protocol = known;
         return self();
     }
 

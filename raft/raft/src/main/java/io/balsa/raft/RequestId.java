@@ -4,9 +4,10 @@ import java.util.UUID;
 
 /// Identifies a command through all its retries, on any member: see [ExactlyOnce].
 ///
-/// Get a client's first id from [RaftNode#newRequestId], and the others from [#next]. Several may
-/// be in flight. The group remembers up to 1,024 results for each session, and fails a request with
-/// [RaftException.SessionExpired] if it can no longer tell whether it is a retry.
+/// A session belongs to one group. Get a client's first id from [RaftNode#newRequestId], and the
+/// others from [#next]. Several may be in flight. The group remembers up to 1,024 results for each
+/// session, and fails a request with [RaftException.SessionExpired] if it can no longer tell
+/// whether it is a retry.
 ///
 /// @param session random, and the same for all commands of one client
 /// @param serial the number of the command in its session

@@ -59,8 +59,7 @@
 /// | [Transport#close] | logged | delays |
 ///
 /// - **stops**: the replica stops, or does not start. [RaftNode#termination] and
-///   [HostStatus#failures] have the cause. A storage fault of an [OnDisk] state machine makes it
-///   rebuild its state instead.
+///   [HostStatus#failures] have the cause.
 /// - **repeated**: the snapshot or transfer is tried again later. An [Error] *stops* the replica.
 /// - **fails**: only the call or the future that it belongs to fails.
 /// - **logged**: everything continues.
@@ -68,6 +67,8 @@
 ///   [RaftState.ApplyState#APPLYING], and it hands over its leadership.
 /// - **delays**: only the work that it is part of waits.
 /// - **isolates**: the host sends no messages, as in a network partition.
+///
+/// After a storage fault in a callback that *stalls*, an [OnDisk] state machine is rebuilt instead.
 ///
 /// A [LogStore] of your own is the member's disk. If it throws, the member stops; while it blocks,
 /// the member acknowledges nothing.

@@ -36,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
@@ -113,6 +114,7 @@ class BankIT {
         startAll();
         assertThat(proposeOnce(node(1), PAYMENT, id)).isTrue();
         assertThat(balances(1)).isEqualTo(AFTER_PAYMENT);
+        assertThat(node(1).readLocal(banks.get(1)::total).join().result()).isEqualTo(400);
     }
 
     @Test
@@ -130,6 +132,15 @@ class BankIT {
         assertThatThrownBy(() -> proposeOnce(node(2), PAYMENT, id))
                 .hasCauseInstanceOf(RaftException.SessionExpired.class);
         assertThat(balances(2)).isEqualTo(AFTER_PAYMENT);
+    }
+
+    @Test
+    void anIdFromAGroupThatIsFurtherAheadIsRejected() {
+        var foreign = new RequestId(UUID.randomUUID(), 0, 10_000);
+
+        assertThatThrownBy(() -> proposeOnce(node(1), PAYMENT, foreign))
+                .hasMessageContaining("another group");
+        assertThat(balances(1)).containsOnly(100);
     }
 
     @Test

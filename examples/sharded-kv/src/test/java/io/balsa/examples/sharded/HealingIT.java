@@ -4,6 +4,7 @@ import static io.balsa.raft.testkit.contract.Polling.until;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
@@ -13,6 +14,7 @@ import io.balsa.raft.testkit.network.FreePorts;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +24,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +46,7 @@ class HealingIT {
     enum Damage {
         FLIPPED_BIT,
         LOST_STATE,
+        LOST_MANIFEST,
         LOST_CHECKPOINTS,
         LOST_EVERYTHING
     }
@@ -85,6 +90,7 @@ class HealingIT {
         "FLIPPED_BIT, false",
         "LOST_STATE, true",
         "LOST_STATE, false",
+        "LOST_MANIFEST, true",
         "LOST_CHECKPOINTS, true",
         "LOST_CHECKPOINTS, false",
         "LOST_EVERYTHING, true",
@@ -97,6 +103,11 @@ class HealingIT {
         var files = directory.resolve("member-3/machine");
         switch (damage) {
             case FLIPPED_BIT -> flipABitOfEachTable(files.resolve("state"));
+            case LOST_MANIFEST -> {
+                for (var file : files(files.resolve("state"), "MANIFEST-*")) {
+                    Files.delete(file);
+                }
+            }
             case LOST_STATE -> delete(files.resolve("state"));
             case LOST_CHECKPOINTS -> delete(files.resolve("blobs"));
             case LOST_EVERYTHING -> delete(files);
@@ -109,6 +120,40 @@ class HealingIT {
         members.get(3).close();
         start(3);
         assertIsHealthy();
+    }
+
+    @Test
+    void aDamagedCheckpointOfAnIntactStateIsReplaced() throws IOException {
+        var member = members.get(3);
+        var archive = directory.resolve("archive.zip");
+        member.trigger().snapshot().join();
+        members.get(1).close();
+        members.get(2).close();
+        for (var blob : files(directory.resolve("member-3/machine/blobs"), "*")) {
+            if (Files.readString(blob, ISO_8859_1).contains("[DBOptions]")) {
+                Files.writeString(blob, "damaged");
+            }
+        }
+
+        assertThat(member.trigger().exportSnapshot(archive)).failsWithin(Duration.ofMinutes(1));
+
+        assertThat(member.readLocal(() -> shards.get(3).value("key-0")).join().result())
+                .contains("value-0");
+        start(1);
+        until(
+                "a write succeeds",
+                () -> succeeds(() -> member.propose(Shard.delete("more")).join()));
+        until(
+                "an export succeeds",
+                () -> succeeds(() -> member.trigger().exportSnapshot(archive).join()));
+    }
+
+    private static List<Path> files(Path directory, String glob) throws IOException {
+        var found = new ArrayList<Path>();
+        try (var files = Files.newDirectoryStream(directory, glob)) {
+            files.forEach(found::add);
+        }
+        return found;
     }
 
     private void assertIsHealthy() {

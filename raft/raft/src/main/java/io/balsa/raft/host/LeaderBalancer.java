@@ -144,6 +144,10 @@ final class LeaderBalancer {
                         groups.limit(GROUPS_NAMED_MAX).map(GroupId::value).toList());
     }
 
+    QuorumCheck quorums() {
+        return quorums;
+    }
+
     /// Handles a message of another host's [QuorumCheck].
     void receive(MemberId host, byte kind, ByteBuffer bytes) {
         if (kind == QuorumCheck.RESPONSE || (kind == QuorumCheck.REQUEST && !isDraining)) {

@@ -7,6 +7,7 @@ import io.balsa.raft.model.Membership;
 import io.balsa.raft.transport.PeerAddress;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -35,6 +36,9 @@ public record MemberAddresses(SortedMap<MemberId, PeerAddress> addresses) {
             if (addresses.put(id(parts[0]), PeerAddress.parse(parts[1])) != null) {
                 throw new IllegalArgumentException("member %s is listed twice".formatted(parts[0]));
             }
+        }
+        if (Set.copyOf(addresses.values()).size() < addresses.size()) {
+            throw new IllegalArgumentException("two members have the same address: " + text);
         }
         return new MemberAddresses(addresses);
     }

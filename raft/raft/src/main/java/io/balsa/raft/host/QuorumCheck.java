@@ -1,5 +1,7 @@
 package io.balsa.raft.host;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.GroupId;
@@ -16,8 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 
-/// Finds out whether the groups of a drained host have their quorums without it. Thread-safe.
+/// Finds out whether a group has a quorum without a replica, or all groups without a drained host.
+/// Thread-safe.
 ///
 /// The host asks the other voters' hosts directly, for many groups in one message, so no quiescent
 /// group wakes up. A drained host confirms nothing, and a host is drained before it asks. So of two
@@ -34,9 +38,14 @@ final class QuorumCheck {
     private final Replicas<?> replicas;
 
     // Guarded by this.
+    private long lastRound;
     private long round;
     private final Map<GroupId, Long> neededIndexes = new HashMap<>();
     private final Set<Probe> confirmed = new HashSet<>();
+    private final Map<Long, Poll> polls = new HashMap<>();
+
+    /// A question to the voters of one group.
+    private record Poll(int voters, Set<Probe> working, CompletableFuture<Boolean> hasMajority) {}
 
     /// Whether `member` works, and has the log up to `index`.
     private record Probe(GroupId group, MemberId member, long index) {}
@@ -46,13 +55,44 @@ final class QuorumCheck {
         this.shared = shared;
         this.replicas = replicas;
         round = firstRound;
+        lastRound = firstRound;
     }
 
     /// Forgets all responses.
     synchronized void reset() {
-        round++;
+        round = ++lastRound;
         neededIndexes.clear();
         confirmed.clear();
+    }
+
+    /// Asks `voters` once whether they work. A leader knows only that they did a moment ago.
+    ///
+    /// @param own the state of this host's replica
+    /// @param timeout completes when the responses are no longer awaited
+    /// @return whether a majority of them does
+    CompletableFuture<Boolean> hasMajority(
+            RaftState own, Set<MemberId> voters, CompletableFuture<?> timeout) {
+        var poll = new Poll(voters.size(), new HashSet<>(), new CompletableFuture<>());
+        var ofRound = begin(poll);
+        for (var voter : voters) {
+            var probe = new Probe(own.group(), voter, 0);
+            if (!voter.equals(own.member())) {
+                send(ReplicaIds.hostOf(voter), REQUEST, ofRound, List.of(probe));
+            } else if (works(probe)) {
+                confirm(ofRound, List.of(probe));
+            }
+        }
+        var unused = timeout.thenRun(() -> end(ofRound).hasMajority.complete(false));
+        return poll.hasMajority;
+    }
+
+    private synchronized long begin(Poll poll) {
+        polls.put(++lastRound, poll);
+        return lastRound;
+    }
+
+    private synchronized Poll end(long ofRound) {
+        return requireNonNull(polls.remove(ofRound));
     }
 
     /// Returns the groups that have not shown a quorum since the last [#reset], and asks again for
@@ -124,6 +164,10 @@ final class QuorumCheck {
     private synchronized void confirm(long ofRound, List<Probe> probes) {
         if (ofRound == round) {
             confirmed.addAll(probes);
+        }
+        var poll = polls.get(ofRound);
+        if (poll != null && poll.working.addAll(probes) && poll.working.size() > poll.voters / 2) {
+            shared.runtime().execute(() -> poll.hasMajority.complete(true));
         }
     }
 

@@ -17,6 +17,7 @@ import io.balsa.raft.node.Node;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -33,7 +34,8 @@ record ReplicaMove(
         @Nullable MemberId from,
         @Nullable MemberId to,
         String address,
-        Duration pause) {
+        Duration pause,
+        QuorumCheck quorums) {
 
     private static final int ATTEMPTS_MAX = 20;
 
@@ -71,11 +73,20 @@ record ReplicaMove(
                 || failure instanceof RaftException.OutcomeUnknown;
     }
 
-    /// A linearizable read first brings the local membership up to date. The change is conditional
-    /// on that membership, so a host gets a new id only if its earlier ones are retired.
+    /// A linearizable read first brings the local membership up to date. A replica that does not
+    /// apply cannot read, so it has the leader confirm its membership instead. The change is
+    /// conditional on that membership, so a host gets a new id only if its earlier ones are
+    /// retired.
     private CompletableFuture<Void> attempt() {
-        return node.read(Consistency.LINEARIZABLE, () -> true)
-                .thenCompose(unused -> change(node.state().committed()));
+        var state = node.state();
+        CompletableFuture<?> isCurrent =
+                state.apply() == RaftState.ApplyState.APPLYING
+                        ? node.read(Consistency.LINEARIZABLE, () -> true)
+                        : node.membership()
+                                .change(
+                                        new MembershipChange.Batch(List.of()),
+                                        state.committed().id());
+        return isCurrent.thenCompose(unused -> change(node.state().committed()));
     }
 
     private CompletableFuture<Void> change(MembershipEntry current) {
@@ -107,13 +118,33 @@ record ReplicaMove(
         if (joining != null) {
             voters.put(joining, address);
         }
-        var changed =
-                node.membership()
-                        .change(new MembershipChange.ReplaceVoters(voters, false), current.id())
-                        .thenAccept(reached -> {});
-        return joining == null
-                ? changed
-                : changed.exceptionallyCompose(failure -> rollBack(joining, failure));
+        var change = new MembershipChange.ReplaceVoters(voters, false);
+        if (joining == null) {
+            return checkMajority(voters.keySet())
+                    .thenCompose(unused -> node.membership().change(change, current.id()))
+                    .thenAccept(reached -> {});
+        }
+        return node.membership()
+                .change(change, current.id())
+                .thenAccept(reached -> {})
+                .exceptionallyCompose(failure -> rollBack(joining, failure));
+    }
+
+    /// Without a majority of the remaining voters, the group could neither finish nor undo a
+    /// removal. The leader rejects the removal of the last one itself.
+    private CompletableFuture<Void> checkMajority(Set<MemberId> remaining) {
+        if (remaining.isEmpty()) {
+            return completedFuture(null);
+        }
+        var message =
+                "no majority of the remaining voters %s works on a host that is not drained"
+                        .formatted(remaining);
+        var reason = new ChangeRejection.NoMajorityLeft(remaining.size() / 2, remaining.size());
+        return quorums.hasMajority(node.state(), remaining, afterPause())
+                .thenCompose(hasMajority ->
+                        hasMajority
+                                ? completedFuture(null)
+                                : failedFuture(new RaftException.ChangeRejected(reason, message)));
     }
 
     /// Removes a learner that does not respond. The next move to its host uses a new id.

@@ -319,7 +319,9 @@ public final class RunningHost<R> implements RaftHost<R> {
             var pause = Duration.ofNanos(setup.groups().timing().electionMinNanos() / 2);
             var address = to == null ? "" : peers().addressOf(to);
             return Callbacks.detach(
-                    new ReplicaMove(replica.node(), from, to, address, pause).run(), runtime);
+                    new ReplicaMove(replica.node(), from, to, address, pause, balancer.quorums())
+                            .run(),
+                    runtime);
         } catch (IllegalArgumentException unknown) {
             return failedFuture(unknown);
         }

@@ -1,5 +1,7 @@
 package io.balsa.raft.node;
 
+import io.balsa.raft.node.runtime.Nanos;
+
 import java.time.Duration;
 
 /// Decides when a member takes a snapshot automatically: as soon as one of these thresholds is
@@ -36,7 +38,7 @@ public record SnapshotPolicy(long entriesMax, long bytesMax, long periodNanos) {
 
     /// Returns a copy that also takes a snapshot after this interval.
     public SnapshotPolicy withPeriod(Duration period) {
-        return new SnapshotPolicy(entriesMax, bytesMax, period.toNanos());
+        return new SnapshotPolicy(entriesMax, bytesMax, Nanos.of(period));
     }
 
     /// Returns a copy that also takes a snapshot after this many bytes of applied entries.

@@ -91,6 +91,8 @@ final class HostLivenessCheck {
     /// The first request to an idle group succeeds on any member, without an election.
     private void checkWakingKeepsLeaders() {
         for (var group : cluster.groups()) {
+            cluster.run(
+                    2); // With a budget of a few entries, the last write may require compactions.
             var states = cluster.states(group);
             var before = states.get((int) (group.value() % states.size()));
             var written = clients.write(cluster.hostOf(before.member()), group);

@@ -194,6 +194,30 @@ class RaftHostTest {
     }
 
     @Test
+    void aRemovalDoesNotRelyOnAReplicaThatHasJustStopped() {
+        create(1);
+        var leader = (int) cluster.leaderOf(GROUP).orElseThrow().member().value();
+        var stopped = 1 + leader % 3;
+        await(node(leader, GROUP).propose(put(1)));
+        await(host(stopped).stop(GROUP));
+
+        assertThatThrownBy(() -> await(host(leader).removeReplica(GROUP, id(1 + stopped % 3))))
+                .hasCauseInstanceOf(RaftException.ChangeRejected.class);
+        await(node(leader, GROUP).propose(put(2)));
+    }
+
+    @Test
+    void aReplicaThatDoesNotApplyCanAskForItsOwnRemoval() {
+        create(1);
+        stallApplying(3);
+        writeAndWait(1);
+
+        var _ = host(3).removeReplica(GROUP, id(3));
+
+        cluster.runUntil("it is removed", 30, () -> !cluster.membership(GROUP).isVoter(id(3)));
+    }
+
+    @Test
     void theLogsOfAllGroupsStayWithinTheirBudget() {
         var small =
                 new SimulatedHosts(

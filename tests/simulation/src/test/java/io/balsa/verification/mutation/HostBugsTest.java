@@ -22,7 +22,7 @@ class HostBugsTest {
                         new Change(
                                 "reads.add(query, lease);",
                                 """
-                                if (quiescence.isQuiescent() && raft.followers().size() > 0) {
+                                if (timers.isQuiescent() && raft.followers().size() > 0) {
                                     lanes.applier().read(raft.commitIndex(), List.of(query));
                                 } else {
                                     reads.add(query, lease);
@@ -38,6 +38,13 @@ class HostBugsTest {
                         "a leader sleeps through the return of a follower's host",
                         "Quiescence",
                         new Change("if (mustContactFollowers &&", "if (false &&")),
+                bug(
+                        "WorkingQuorums",
+                        "a replica that does not apply counts as healthy",
+                        "EventLoop",
+                        new Change(
+                                "if (raft.applies() != (next == ApplyState.APPLYING))",
+                                "if (false)")),
                 bug(
                         "Liveness",
                         "a permit for an election is never returned",

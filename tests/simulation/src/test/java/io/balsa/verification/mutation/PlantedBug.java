@@ -17,7 +17,10 @@ record PlantedBug(String name, Path file, List<Change> changes) {
     record Change(String right, String wrong) {}
 
     static PlantedBug inCore(String name, String type, Change... changes) {
-        return in("raft/core/src/main/java/io/balsa/raft/core", name, type, changes);
+        var core = in("raft/core/src/main/java/io/balsa/raft/core", name, type, changes);
+        return Files.exists(ROOT.resolve(core.file))
+                ? core
+                : in("raft/core/src/main/java/io/balsa/raft/model", name, type, changes);
     }
 
     static PlantedBug inNode(String name, String type, Change... changes) {

@@ -120,10 +120,7 @@ class PlantedBugsTest {
         PlantedBug.inCore(
                 "leadership is transferred to a member that lacks entries",
                 "LeadershipTransfer",
-                new Change(
-                        "state.now() >= timeoutNowAt && matched(to) =="
-                                + " state.log().lastIndex()",
-                        "state.now() >= timeoutNowAt")),
+                new Change("return matched(member) == state.log().lastIndex()", "return true")),
         PlantedBug.inCore(
                 "a lease outlives a leadership transfer",
                 "LeaderReads",

@@ -227,10 +227,17 @@ public final class Applier<R> {
         } else if (machine.recovers()) {
             queue.add(new Work.Open<>());
         }
-        machine.onDamage(fault -> {
-            queue.add(new Work.Rebuild<>(fault));
-            lane.wake();
-        });
+        machine.onDamage(
+                fault -> {
+                    queue.add(new Work.Rebuild<>(fault));
+                    lane.wake();
+                },
+                () -> {
+                    if (snapshots != null) {
+                        var unused = snapshots.request();
+                        considerSnapshot();
+                    }
+                });
     }
 
     /// Sets how the leader is asked for its snapshot, when this member's own does not help.

@@ -68,7 +68,8 @@ public final class ApplyMonitor {
         } else if (now >= pollAt) {
             pollAt = now + POLL_NANOS;
             applier.expireReads(now);
-            isStalled = now - since >= WARN_AFTER_NANOS;
+            var isRebuilding = applier.isPaused() && !applier.isIntact();
+            isStalled = now - since >= WARN_AFTER_NANOS && !isRebuilding;
             warn(now);
         }
     }

@@ -434,7 +434,8 @@ final class EventLoop<R> {
                 && receive.bytes() > 0
                 && receive.message() instanceof PeerMessage.Protocol
                 && ((host.memory().isExhausted() && !lanes.writer().isIdle())
-                        || (apply == ApplyState.STALLED && host.isLogFull()));
+                        || ((apply == ApplyState.STALLED || !lanes.applier().isIntact())
+                                && host.isLogFull()));
     }
 
     private void dispatch(Inbox.Item<R> item) {

@@ -87,6 +87,7 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
     private boolean isOpen;
     private boolean isFirstRestore = true;
     private volatile Consumer<StorageFault> onDamage = fault -> {};
+    private volatile Runnable onDamagedSnapshot = () -> {};
 
     /// A file of a checkpoint.
     ///
@@ -105,8 +106,9 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
         return this;
     }
 
-    void onDamage(Consumer<StorageFault> listener) {
-        onDamage = listener;
+    void onDamage(Consumer<StorageFault> ofState, Runnable ofSnapshot) {
+        onDamage = ofState;
+        onDamagedSnapshot = ofSnapshot;
     }
 
     // ---- Opening ----
@@ -322,7 +324,12 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
                         verify(file, true);
                     }
                 } catch (IOException damage) {
-                    onDamage.accept(new StorageFault(String.valueOf(damage.getMessage()), damage));
+                    if (isPartOfTheState(file)) {
+                        onDamage.accept(
+                                new StorageFault(String.valueOf(damage.getMessage()), damage));
+                    } else {
+                        onDamagedSnapshot.run();
+                    }
                     throw damage;
                 }
                 Checkpoints.this.read(file.name(), position, target);
@@ -346,6 +353,11 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
         }
     }
 
+    /// Whether the open state has a link to `blob`, and so shares its damage.
+    private boolean isPartOfTheState(File blob) throws IOException {
+        return known.containsValue(blob) && Files.exists(pathOf(blob.name()));
+    }
+
     // ---- Receiving ----
 
     @Override
@@ -357,7 +369,7 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
             isReceiving = true;
         }
         return new Incoming() {
-            /// A partial file from before a crash may have holes, which only its digest shows.
+            // A partial file from before a crash may have holes, which only its digest shows.
             @Override
             public long received(File file) throws IOException {
                 if (isIntact(file)) {

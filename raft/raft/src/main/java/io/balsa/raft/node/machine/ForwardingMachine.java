@@ -91,8 +91,8 @@ public interface ForwardingMachine<R> extends Machine<R> {
     }
 
     @Override
-    default void onDamage(Consumer<StorageFault> listener) {
-        machine().onDamage(listener);
+    default void onDamage(Consumer<StorageFault> ofState, Runnable ofSnapshot) {
+        machine().onDamage(ofState, ofSnapshot);
     }
 
     @Override

@@ -49,6 +49,7 @@ final class GuardedMachine<R> implements Machine<R> {
     private final @Nullable Checkpoints checkpoints;
     private final Incremental.@Nullable Merger merger;
     private final @Nullable StateFiles files;
+    private volatile Consumer<StorageFault> onDamage = fault -> {};
 
     GuardedMachine(StateMachine<R> machine, @Nullable Path directory) {
         this.machine = machine;
@@ -208,9 +209,10 @@ final class GuardedMachine<R> implements Machine<R> {
     }
 
     @Override
-    public void onDamage(Consumer<StorageFault> listener) {
+    public void onDamage(Consumer<StorageFault> ofState, Runnable ofSnapshot) {
+        onDamage = ofState;
         if (checkpoints != null) {
-            checkpoints.onDamage(listener);
+            checkpoints.onDamage(ofState, ofSnapshot);
         }
     }
 
@@ -228,10 +230,22 @@ final class GuardedMachine<R> implements Machine<R> {
                 : null;
     }
 
-    private static @Nullable StateView guarded(String name, Callable<@Nullable StateView> taking)
+    private @Nullable StateView guarded(String name, Callable<@Nullable StateView> taking)
             throws IOException {
-        var view = Callbacks.callIo(name, () -> Optional.ofNullable(taking.call()));
+        var view = Callbacks.callIo(name, () -> Optional.ofNullable(take(taking)));
         return view.map(GuardedView::new).orElse(null);
+    }
+
+    /// A state that cannot be copied would keep the log from being compacted.
+    private @Nullable StateView take(Callable<@Nullable StateView> taking) throws Exception {
+        try {
+            return taking.call();
+        } catch (Exception failure) {
+            if (isStorageFault(failure)) {
+                onDamage.accept(new StorageFault("taking a snapshot threw " + failure, failure));
+            }
+            throw failure;
+        }
     }
 
     @Override

@@ -83,7 +83,9 @@ public interface Machine<R> extends StateMachine<R> {
     EntryId reopen();
 
     /// Sets who is told, on any thread, of damage that is found between two calls.
-    void onDamage(Consumer<StorageFault> listener);
+    ///
+    /// @param ofSnapshot is called instead if the state is intact, so that a new snapshot helps
+    void onDamage(Consumer<StorageFault> ofState, Runnable ofSnapshot);
 
     /// Called last.
     void close();

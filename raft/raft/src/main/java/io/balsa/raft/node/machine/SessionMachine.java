@@ -71,7 +71,7 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
     private record Measure() implements SessionTable.Measure<UUID, Result> {
         @Override
         public long bytes(Result result) {
-            return RESULT_BYTES + (result.bytes == null ? 0 : result.bytes.remaining());
+            return (long) RESULT_BYTES + (result.bytes == null ? 0 : result.bytes.remaining());
         }
 
         /// The state machine's digest covers what the results come from.
@@ -134,6 +134,10 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
         if (request.seenRevision == 0) {
             return machine.apply(id, command.slice());
         }
+        if (request.seenRevision >= id.index()) {
+            // Its retries could not be told from new requests once the session is forgotten.
+            throw expired("this request id is from another group, and was not applied");
+        }
         var first = table.outcome(request);
         if (first != null) {
             table.use(request);
@@ -164,7 +168,13 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
         if (bytes == null) {
             throw expired("the command was applied, but its result was too large to keep");
         }
-        return Callbacks.call("decodeResult", () -> codec.decodeResult(bytes.array().clone()));
+        return Callbacks.call("decodeResult", () -> codec.decodeResult(copyOf(bytes)));
+    }
+
+    private static byte[] copyOf(ByteBuffer bytes) {
+        var copy = new byte[bytes.remaining()];
+        bytes.get(bytes.position(), copy);
+        return copy;
     }
 
     private static Refusal expired(String why) {
@@ -257,7 +267,7 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
                 out.writeLong(outcome.getKey());
                 out.writeInt(bytes == null ? -1 : bytes.remaining());
                 if (bytes != null) {
-                    out.write(bytes.array());
+                    out.write(copyOf(bytes));
                 }
             }
         }

@@ -92,6 +92,8 @@ public final class StateListeners {
         }
     }
 
+    /// Adds a listener.
+    ///
     /// @param isDetailed whether it also wants every change of the log's positions
     public Subscription add(Consumer<RaftState> code, boolean isDetailed) {
         var listener = new Listener(code, isDetailed);

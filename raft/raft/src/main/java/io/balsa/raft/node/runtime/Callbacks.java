@@ -43,6 +43,8 @@ public final class Callbacks {
         }
     }
 
+    /// Calls `code`, and throws a [Failure] if that throws.
+    ///
     /// @param name what is called, for messages
     public static <T> T call(String name, Callable<T> code) {
         try {

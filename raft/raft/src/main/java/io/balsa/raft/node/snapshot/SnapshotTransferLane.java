@@ -82,6 +82,8 @@ public final class SnapshotTransferLane {
         add(() -> sender.onPurged(index));
     }
 
+    /// Asks `leader` for its snapshot.
+    ///
     /// @param isDamaged whether this member's latest snapshot is useless, even if the leader's is
     ///   no later
     public void fetch(MemberId leader, long term, boolean isDamaged) {

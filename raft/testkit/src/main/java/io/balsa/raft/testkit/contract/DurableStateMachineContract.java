@@ -19,9 +19,9 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /// The contract of a [StateMachine] that persists its own state, in addition to
-/// [StateMachineContract]. The effect of a command and [StateMachine#applied] must reach the disk
-/// together, and a restore must replace both or neither, even if the power fails. To test yours,
-/// extend this class and implement how to open it on a [Disk].
+/// [StateMachineContract]. The effect of a command and [io.balsa.raft.Durable#applied] must reach
+/// the disk together, and a restore must replace both or neither, even if the power fails. To test
+/// yours, extend this class and implement how to open it on a [Disk].
 ///
 /// @param <R> the result of a command
 /// @param <M> the state machine

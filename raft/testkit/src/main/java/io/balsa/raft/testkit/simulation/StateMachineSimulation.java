@@ -76,6 +76,8 @@ public final class StateMachineSimulation<M extends StateMachine<?>> {
         this.machines = machines;
     }
 
+    /// Begins a simulation.
+    ///
     /// @param machines creates an empty state machine for each start of a member, on several
     ///   threads
     public static <M extends StateMachine<?>> StateMachineSimulation<M> of(Callable<M> machines) {
@@ -336,8 +338,8 @@ public final class StateMachineSimulation<M extends StateMachine<?>> {
         }
 
         @Override
-        public void onDamage(Consumer<StorageFault> listener) {
-            machine.onDamage(listener);
+        public void onDamage(Consumer<StorageFault> ofState, Runnable ofSnapshot) {
+            machine.onDamage(ofState, ofSnapshot);
         }
 
         @Override

@@ -53,7 +53,7 @@ class EveryRemovalTest {
         DEAF(State.UNREACHABLE),
         WIPED(State.ISOLATED),
         STALLED_DISK(State.DISK_STALLED),
-        /// It acknowledges entries, so only the verdict, which is more cautious, does not count it.
+        /// It acknowledges entries, but could serve no request.
         SLOW_APPLY(State.LAGGING);
 
         final State state;
@@ -70,20 +70,16 @@ class EveryRemovalTest {
             return id <= voters - faulty;
         }
 
-        boolean counts(long id) {
-            return id <= voters && (isUp(id) || fault == Fault.SLOW_APPLY);
-        }
-
         List<Long> remaining() {
             return LongStream.rangeClosed(1, voters).filter(id -> id != target).boxed().toList();
         }
 
         boolean leavesAMajority() {
-            return 2 * remaining().stream().filter(this::counts).count() > remaining().size();
+            return 2 * remaining().stream().filter(this::isUp).count() > remaining().size();
         }
 
         boolean leavesEnoughStarted() {
-            return !counts(target) || remaining().size() > unstarted;
+            return !isUp(target) || remaining().size() > unstarted;
         }
     }
 
