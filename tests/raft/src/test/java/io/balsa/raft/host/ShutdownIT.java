@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 /// Checks members that transfer leadership over sockets and then close. They do that on the thread
 /// of their transport, which must not wait for its port to close, because that needs the same
 /// thread.
+@Isolated // It counts the threads of the JVM.
 class ShutdownIT {
     private static final Duration LONG = Duration.ofSeconds(60);
 
