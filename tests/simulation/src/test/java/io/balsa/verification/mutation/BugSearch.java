@@ -28,7 +28,7 @@ public record BugSearch(Simulator simulator, List<String> workloads) {
     enum Simulator {
         GROUP(seed -> Simulation.run(seed, SystemUnderTest.registers()), 10_000),
         STATE_FILES(seed -> Simulation.run(seed, SystemUnderTest.registersInFiles()), 2_000),
-        HOSTS(HostSimulation::run, 500),
+        HOSTS(HostSimulation::run, 2_000),
         SERVER(seed -> ServerSimulation.run(Plan.of(seed)).summary(), 2_000),
         AUTOPILOT(seed -> ServerSimulation.run(Plan.ofAutopilot(seed)).summary(), 500),
         BACKUP(seed -> ServerSimulation.run(Plan.ofBackup(seed)).summary(), 500),
