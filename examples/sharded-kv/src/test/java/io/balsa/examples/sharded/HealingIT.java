@@ -122,6 +122,34 @@ class HealingIT {
         assertIsHealthy();
     }
 
+    /// Nothing on this member could rebuild the state, and the others are not known to have it.
+    @Test
+    void aStateWithoutItsLogIsKeptUntilAnotherMemberHasReplacedIt() throws IOException {
+        stopAll();
+        var quarantine = directory.resolve("member-3/machine/state.damaged");
+        delete(directory.resolve("member-3/log"));
+        delete(directory.resolve("member-3/snapshots"));
+
+        for (var start = 0; start < 2; start++) {
+            start(3);
+            members.get(3).readLocal(() -> true).join();
+            members.get(3).close();
+        }
+        assertThat(files(quarantine.resolve("1"), "*.sst")).isNotEmpty();
+
+        for (var id = 1; id <= 2; id++) {
+            start(id);
+        }
+        for (var id = 1; id <= 2; id++) {
+            var member = members.get(id);
+            member.propose(Shard.put("more", "")).join();
+            member.trigger().snapshot().join();
+        }
+        start(3);
+        assertIsHealthy();
+        assertThat(quarantine).doesNotExist();
+    }
+
     @Test
     void aDamagedCheckpointOfAnIntactStateIsReplaced() throws IOException {
         var member = members.get(3);

@@ -221,6 +221,9 @@ public final class Applier<R> {
         this.snapshots = snapshots;
         this.logReader = logReader;
         this.onFailure = onFailure;
+        if (machine.recovers() && store.recovery().log().lastIndex() == 0) {
+            machine.onEmptyLog();
+        }
         var ahead = state.resume(found);
         if (ahead != null) {
             restore(ahead);

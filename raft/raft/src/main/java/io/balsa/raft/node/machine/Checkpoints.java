@@ -45,9 +45,10 @@ import java.util.stream.Stream;
 
 /// The snapshots and files of a [Checkpointing] state machine.
 ///
-///     state/       the open state, which is replaced at each start
-///     checkpoint/  the checkpoint that is being stored
-///     blobs/       the files of snapshots, each named by a digest of its content
+///     state/          the open state, which is replaced at each start
+///     state.damaged/  states whose log was lost, until another member's snapshot has arrived
+///     checkpoint/     the checkpoint that is being stored
+///     blobs/          the files of snapshots, each named by a digest of its content
 ///
 /// A snapshot's content only lists the files of a checkpoint, with the blob of each. Members that
 /// have a blob of the same name have the same bytes, so only the others are sent.
@@ -57,7 +58,8 @@ import java.util.stream.Stream;
 /// rebuilt. The open state is replaced only once all blobs for it are in place.
 ///
 /// **Crashes.** Blobs are durable before their snapshot is, and deleted only after a later one has
-/// replaced it. The other directories hold nothing that must survive.
+/// replaced it. The open state need not survive, because the latest snapshot and the log rebuild
+/// it. If the log is lost, it is quarantined instead of deleted.
 ///
 /// **Threads.** The apply lane opens the state and makes checkpoints, the snapshot lane stores
 /// them, and the transfer lane sends and receives. The lock guards the sets of blobs in use.
@@ -69,6 +71,7 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
 
     private final Checkpointing machine;
     private final Path state;
+    private final Path quarantine;
     private final Path checkpoint;
     private final Path blobs;
 
@@ -86,6 +89,7 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
     private boolean isReceiving;
     private boolean isOpen;
     private boolean isFirstRestore = true;
+    private volatile boolean mustQuarantine;
     private volatile Consumer<StorageFault> onDamage = fault -> {};
     private volatile Runnable onDamagedSnapshot = () -> {};
 
@@ -97,6 +101,7 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
     Checkpoints(Checkpointing machine, Path directory) {
         this.machine = machine;
         state = directory.resolve("state");
+        quarantine = directory.resolve("state.damaged");
         checkpoint = directory.resolve("checkpoint");
         blobs = directory.resolve("blobs");
     }
@@ -112,6 +117,11 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
     }
 
     // ---- Opening ----
+
+    /// The next open keeps the state that it finds.
+    void quarantineState() {
+        mustQuarantine = true;
+    }
 
     void openEmpty() throws Exception {
         open(List.of());
@@ -150,6 +160,10 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
 
     private void populate(List<Item> items, Set<Item> immutable) throws IOException {
         known.clear();
+        if (mustQuarantine && Files.exists(state)) {
+            moveToQuarantine();
+        }
+        mustQuarantine = false;
         FileDisk.deleteDirectory(state);
         FileDisk.deleteDirectory(checkpoint);
         Files.createDirectories(state);
@@ -169,7 +183,19 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
         var restored = items.stream().map(Item::blob).distinct().toList();
         if (!restored.isEmpty() && restored.equals(offer())) {
             retain(restored, false);
+            FileDisk.deleteDirectory(quarantine);
         }
+    }
+
+    private void moveToQuarantine() throws IOException {
+        FileDisk.createDirectory(quarantine.toAbsolutePath());
+        var number = 1;
+        while (Files.exists(quarantine.resolve(Integer.toString(number)))) {
+            number++;
+        }
+        var target = quarantine.resolve(Integer.toString(number));
+        FileDisk.rename(state, target);
+        LOG.warn("the log is empty, so the earlier state is not used. It is kept in {}", target);
     }
 
     /// A damaged state may fail to close, which must not keep it from being replaced.

@@ -91,6 +91,11 @@ public interface ForwardingMachine<R> extends Machine<R> {
     }
 
     @Override
+    default void onEmptyLog() {
+        machine().onEmptyLog();
+    }
+
+    @Override
     default void onDamage(Consumer<StorageFault> ofState, Runnable ofSnapshot) {
         machine().onDamage(ofState, ofSnapshot);
     }

@@ -189,6 +189,13 @@ final class GuardedMachine<R> implements Machine<R> {
     }
 
     @Override
+    public void onEmptyLog() {
+        if (checkpoints != null) {
+            checkpoints.quarantineState();
+        }
+    }
+
+    @Override
     public void close() {
         if (checkpoints != null) {
             Callbacks.run("close", checkpoints::close);

@@ -82,6 +82,10 @@ public interface Machine<R> extends StateMachine<R> {
     /// restore. Returns the last command that it has.
     EntryId reopen();
 
+    /// Tells it, before the first [#reopen] or [#restore], that the member has started with an
+    /// empty log. The files that it finds may then be the last copy of their state.
+    default void onEmptyLog() {}
+
     /// Sets who is told, on any thread, of damage that is found between two calls.
     ///
     /// @param ofSnapshot is called instead if the state is intact, so that a new snapshot helps
