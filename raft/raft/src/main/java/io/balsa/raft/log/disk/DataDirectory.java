@@ -221,14 +221,24 @@ public final class DataDirectory implements AutoCloseable {
             } catch (IOException | RuntimeException failure) {
                 FileDisk.deleteDirectory(unfinished);
                 if (isNew) {
-                    lock.close();
-                    FileDisk.deleteDirectory(path);
+                    deleteEmpty(path, lock, failure);
                 }
                 throw failure;
             }
             publish(unfinished, path);
         } finally {
             lock.close();
+        }
+    }
+
+    /// In this order, a directory that another process has claimed meanwhile is not empty.
+    private static void deleteEmpty(Path path, DirectoryLock lock, Exception cause) {
+        try {
+            Files.delete(path.resolve(DirectoryLock.FILE));
+            lock.close();
+            Files.delete(path);
+        } catch (IOException failure) {
+            cause.addSuppressed(failure);
         }
     }
 
