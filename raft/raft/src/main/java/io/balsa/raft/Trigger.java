@@ -27,7 +27,7 @@ public interface Trigger {
 
     /// Takes a snapshot of the current state, regardless of the policy, after any snapshot in
     /// progress. Completes with the last entry of the latest snapshot. Fails if the state machine
-    /// does not support snapshots or the disk is full.
+    /// does not support snapshots, its state is damaged, or the disk is full.
     CompletableFuture<EntryId> snapshot();
 
     /// Purges the log up to `through`, inclusive, as far as a durable snapshot covers it. Ignores

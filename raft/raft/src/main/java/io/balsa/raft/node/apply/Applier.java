@@ -548,6 +548,7 @@ public final class Applier<R> {
             fetchSnapshot.run();
         }
         pause(nanos);
+        considerNow();
     }
 
     /// A snapshot that was received meanwhile skips a command whose state was unavailable.
@@ -657,7 +658,10 @@ public final class Applier<R> {
     }
 
     private void considerNow() {
-        if (snapshots != null && isIntact()) {
+        if (snapshots != null && isDamaged) {
+            snapshots.reject(
+                    new IOException("the state is damaged, and is being rebuilt: retry later"));
+        } else if (snapshots != null && isIntact()) {
             state.considerSnapshot(snapshots);
         }
     }

@@ -88,7 +88,7 @@ public final class SnapshotBuilder {
         var future = new CompletableFuture<EntryId>();
         requested.add(future);
         if (isClosed) {
-            failRequested();
+            reject(stopped());
         }
         return future;
     }
@@ -308,11 +308,12 @@ public final class SnapshotBuilder {
             pending.view().close();
             fail(pending.callers(), stopped());
         }
-        failRequested();
+        reject(stopped());
     }
 
-    private void failRequested() {
-        fail(takeRequested(), stopped());
+    /// Fails the snapshots that are requested, and have not begun.
+    public void reject(Exception reason) {
+        fail(takeRequested(), reason);
     }
 
     private static RaftException.Stopped stopped() {
