@@ -13,8 +13,9 @@ public interface ExactlyOnce<R> extends StateMachine<R> {
     R decodeResult(byte[] bytes) throws Exception;
 
     /// The memory for the sessions and results of one replica: 1 MiB by default, enough for 1,024
-    /// sessions. Beyond it, the least recently used are forgotten, as is a result of more than a
-    /// sixteenth of it. **It must be the same on all members, and never change.**
+    /// sessions. On a [RaftHost], it is at most an equal share of [RaftHostBuilder#memoryBytesMax].
+    /// Beyond it, the least recently used are forgotten, as is a result of more than a sixteenth of
+    /// it. Members may differ: the value of the one that proposes a command counts.
     default long sessionBytesMax() {
         return 1 << 20;
     }

@@ -2,11 +2,13 @@ package io.balsa.examples.counter;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.testkit.simulation.StateMachineSimulation;
 
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Callable;
@@ -29,7 +31,22 @@ class BankSimulationTest {
             public void restore(InputStream in) {}
         }
 
-        assertThatThrownBy(() -> simulation(Forgetful::new).run(20)).hasMessageContaining("seed ");
+        assertThatThrownBy(() -> simulation(Forgetful::new).run(1)).hasMessageContaining("seed ");
+    }
+
+    @Test
+    void findsASnapshotThatCannotBeWritten() {
+        class Unwritable extends Bank {
+            @Override
+            public StateView view() {
+                return out -> {
+                    throw new IOException("not serializable");
+                };
+            }
+        }
+
+        assertThatThrownBy(() -> simulation(Unwritable::new).run(1))
+                .hasMessageContaining("not serializable");
     }
 
     @Test

@@ -4,13 +4,18 @@ import static io.balsa.raft.callbacks.Life.command;
 import static io.balsa.raft.testkit.contract.Polling.until;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.raft.Consistency;
 import io.balsa.raft.Durable;
+import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftHost;
+import io.balsa.raft.RaftHostBuilder;
 import io.balsa.raft.RaftMember;
 import io.balsa.raft.RaftMemberBuilder;
+import io.balsa.raft.RaftNode;
 import io.balsa.raft.RaftState;
+import io.balsa.raft.RequestOptions;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateMachines;
 import io.balsa.raft.StateView;
@@ -23,6 +28,7 @@ import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.spi.LogWrite;
 import io.balsa.raft.spi.RecoveredLog;
+import io.balsa.raft.spi.Transport;
 import io.balsa.raft.testkit.network.MemoryNetwork;
 
 import org.junit.jupiter.api.AfterEach;
@@ -39,8 +45,10 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -68,14 +76,17 @@ class IsolationIT {
     }
 
     private RaftHost<Long> host(StateMachines<Long> machines) throws IOException {
+        return builder(machines).open();
+    }
+
+    private RaftHostBuilder<Long> builder(StateMachines<Long> machines) {
         return RaftHost.of(machines)
                 .id(1)
                 .hosts("1=one:1")
                 .dataDirectory(directory)
                 .transport(new MemoryNetwork().transport(MemberId.of(1)))
                 .applyThreads(2)
-                .logBytesMax(1 << 20)
-                .open();
+                .logBytesMax(1 << 20);
     }
 
     private RaftMemberBuilder<Long> member(StateMachine<Long> machine) {
@@ -124,6 +135,94 @@ class IsolationIT {
         }
     }
 
+    @Test
+    void aGroupsStateMachineIsClosedBeforeItsNextIsOpened() throws IOException {
+        var group = new GroupId(1);
+        var calls = new CopyOnWriteArrayList<String>();
+        var machines =
+                new StateMachines<Long>() {
+                    @Override
+                    public StateMachine<Long> open(GroupId opened) {
+                        calls.add("open " + opened.value());
+                        return new Counters.WithSnapshots(Fault.none());
+                    }
+
+                    @Override
+                    public void close(GroupId closed, StateMachine<Long> machine) {
+                        block();
+                        calls.add("closed " + closed.value());
+                    }
+                };
+        try (var host = host(machines)) {
+            host.create(group, ALONE).join().propose(command()).join();
+            var _ = host.stop(group);
+            until("close blocks", () -> blocked.get() == 1);
+
+            var started = host.start(group);
+            host.create(new GroupId(2), ALONE).join();
+            unblock();
+            started.join();
+
+            assertThat(calls).containsExactly("open 1", "open 2", "closed 1", "open 1");
+        }
+    }
+
+    /// The groups remember as much as their share of the host's memory holds.
+    @Test
+    void theHostBoundsTheSessionsOfItsGroups() throws IOException {
+        try (var host =
+                builder(_ -> Counters.with("ExactlyOnce", Fault.none()))
+                        .memoryBytesMax(4 << 20)
+                        .open()) {
+            var node = host.create(new GroupId(0), ALONE).join();
+            node.propose(command()).join();
+            assertThat(retryAfter(500, node)).succeedsWithin(TIMEOUT);
+
+            for (var group = 1; group < 64; group++) {
+                host.create(new GroupId(group), ALONE).join();
+            }
+            assertThat(retryAfter(100, node)).succeedsWithin(TIMEOUT);
+            assertThat(retryAfter(500, node))
+                    .failsWithin(TIMEOUT)
+                    .withThrowableThat()
+                    .withCauseInstanceOf(RaftException.SessionExpired.class);
+        }
+    }
+
+    /// Repeats the first of some commands of a new session.
+    private static CompletableFuture<?> retryAfter(int commands, RaftNode<Long> node) {
+        var once = RequestOptions.DEFAULT.exactlyOnce(node.newRequestId());
+        node.proposeAll(Collections.nCopies(commands, command()), once).getLast().join();
+        return node.propose(command(), once);
+    }
+
+    @Test
+    void aStartThatFailsClosesTheApplicationsTransport() {
+        var isClosed = new CompletableFuture<Void>();
+        var transport =
+                new Transport() {
+                    @Override
+                    public void start(Receiver receiver) {}
+
+                    @Override
+                    public void addresses(SortedMap<MemberId, String> addresses) {}
+
+                    @Override
+                    public void send(MemberId to, Traffic traffic, byte[] message) {}
+
+                    @Override
+                    public void close() {
+                        isClosed.complete(null);
+                    }
+                };
+        var ahead = new OnFullDisk();
+        ahead.last = new EntryId(1, 5);
+
+        assertThatThrownBy(member(ahead).transport(transport)::start);
+
+        assertThat(isClosed).succeedsWithin(TIMEOUT);
+    }
+
     /// Loses the command at which its disk is full.
     private static class OnFullDisk extends Counters.WithSnapshots implements Durable {
         final AtomicBoolean isFull = new AtomicBoolean();
@@ -165,6 +264,10 @@ class IsolationIT {
                             state -> state.apply() != RaftState.ApplyState.APPLYING,
                             TIMEOUT)
                     .join();
+            // Between two attempts, the state may be intact for a moment.
+            var export = member.trigger().exportSnapshot(directory.resolve("archive.zip"));
+            assertThat(export.handle((_, _) -> true)).succeedsWithin(TIMEOUT);
+            assertThat(member.state().apply()).isNotEqualTo(RaftState.ApplyState.STALLED);
             machine.isFull.set(false);
 
             assertThat(member.read(Consistency.LINEARIZABLE, () -> machine.count).join())

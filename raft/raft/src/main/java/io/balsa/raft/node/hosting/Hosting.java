@@ -94,6 +94,11 @@ public final class Hosting {
         return Math.max(1, host.members.get());
     }
 
+    /// An equal share of the host's memory.
+    public long shareBytes() {
+        return memory.bytesMax() / members();
+    }
+
     /// Records the size of this member's log.
     public void chargeLog(long entries, long payloadBytes) {
         var bytes = entries * NodeLimits.ENTRY_BYTES + payloadBytes;

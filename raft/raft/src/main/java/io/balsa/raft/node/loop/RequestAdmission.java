@@ -62,16 +62,13 @@ public final class RequestAdmission<R> {
     /// @param position its place in a batch
     private ByteBuffer taken(ByteBuffer given, RequestOptions options, int position) {
         var first = options.requestId().orElse(null);
-        var command =
-                machine.envelope(
-                        given,
-                        first == null
-                                ? null
-                                : new RequestId(
-                                        first.session(),
-                                        first.serial() + position,
-                                        first.seenIndex()));
-        if (options.isUncopied() || first != null) {
+        if (first != null) {
+            var id = new RequestId(first.session(), first.serial() + position, first.seenIndex());
+            var shareBytes = runningMember.setup().environment().hosting().shareBytes();
+            return machine.envelope(given, id, shareBytes).asReadOnlyBuffer();
+        }
+        var command = machine.envelope(given, null, 0);
+        if (options.isUncopied()) {
             return command.asReadOnlyBuffer();
         }
         var bytes = command.remaining();

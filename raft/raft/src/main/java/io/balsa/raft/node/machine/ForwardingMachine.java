@@ -36,8 +36,8 @@ public interface ForwardingMachine<R> extends Machine<R> {
     }
 
     @Override
-    default ByteBuffer envelope(ByteBuffer command, @Nullable RequestId id) {
-        return machine().envelope(command, id);
+    default ByteBuffer envelope(ByteBuffer command, @Nullable RequestId id, long shareBytes) {
+        return machine().envelope(command, id, shareBytes);
     }
 
     @Override

@@ -280,7 +280,7 @@ final class GuardedMachine<R> implements Machine<R> {
     }
 
     @Override
-    public ByteBuffer envelope(ByteBuffer command, @Nullable RequestId id) {
+    public ByteBuffer envelope(ByteBuffer command, @Nullable RequestId id, long shareBytes) {
         if (id != null) {
             throw new IllegalArgumentException(
                     "a request id needs a state machine that implements ExactlyOnce");

@@ -54,8 +54,9 @@ public interface Machine<R> extends StateMachine<R> {
 
     /// What to propose for `command`. Thread-safe.
     ///
+    /// @param shareBytes this replica's share of its host's memory
     /// @throws IllegalArgumentException if it has an id, but there are no sessions
-    ByteBuffer envelope(ByteBuffer command, @Nullable RequestId id);
+    ByteBuffer envelope(ByteBuffer command, @Nullable RequestId id, long shareBytes);
 
     @Nullable StateView view() throws IOException;
 

@@ -28,15 +28,16 @@ import java.util.UUID;
 
 /// Applies a command with a [RequestId] at most once, and keeps the sessions in the snapshots.
 ///
-/// Such a command is proposed in an envelope: [#MAGIC], the id, and the command. Other commands are
-/// unchanged, unless they happen to begin with those bytes. A snapshot is the same bytes, the
-/// sessions, and the state machine's own content. So a state machine may become [ExactlyOnce]
-/// later, and keep its log and its snapshots.
+/// Such a command is proposed in an envelope: [#MAGIC], the id, the memory for sessions, and the
+/// command. The proposer sets that memory, so all members evict alike, whatever their hosts have.
+/// Other commands are unchanged, unless they happen to begin with those bytes. A snapshot is the
+/// same bytes, the sessions, and the state machine's own content. So a state machine may become
+/// [ExactlyOnce] later, and keep its log and its snapshots.
 ///
 /// An index is the [SessionTable]'s revision. Half of the memory is for sessions, half for results.
 final class SessionMachine<R> implements ForwardingMachine<R> {
     private static final long MAGIC = 0xB415_A5E5_5104_E001L;
-    private static final int ENVELOPE_BYTES = 5 * Long.BYTES;
+    private static final int ENVELOPE_BYTES = 6 * Long.BYTES;
 
     /// In the envelope of a command without an id.
     private static final RequestId NO_ID = new RequestId(new UUID(0, 0), 0, 1);
@@ -47,9 +48,12 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
     private static final int RESULTS_PER_SESSION_MAX = 1_024;
     private static final int LARGE_RESULT_DIVISOR = 16;
 
+    /// What a group gets, however many share its host.
+    private static final int SHARE_BYTES_MIN = 16 << 10;
+
     private final Machine<R> machine;
     private final ExactlyOnce<R> codec;
-    private final long bytesMax;
+    private final long ownBytesMax;
     private SessionTable<UUID, Result> table = new SessionTable<>("", new Measure());
 
     /// @param bytes null if the result was too large to keep
@@ -84,7 +88,7 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
     SessionMachine(Machine<R> machine, ExactlyOnce<R> codec) {
         this.machine = machine;
         this.codec = codec;
-        bytesMax = Callbacks.call("sessionBytesMax", codec::sessionBytesMax);
+        ownBytesMax = Callbacks.call("sessionBytesMax", codec::sessionBytesMax);
     }
 
     @Override
@@ -95,7 +99,7 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
     // ---- Commands ----
 
     @Override
-    public ByteBuffer envelope(ByteBuffer command, @Nullable RequestId id) {
+    public ByteBuffer envelope(ByteBuffer command, @Nullable RequestId id, long shareBytes) {
         if (id == null && !isEnvelope(command)) {
             return command;
         }
@@ -106,6 +110,7 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
                 .putLong(own.session().getLeastSignificantBits())
                 .putLong(own.serial())
                 .putLong(id == null ? 0 : own.seenIndex())
+                .putLong(Math.min(ownBytesMax, Math.max(SHARE_BYTES_MIN, shareBytes)))
                 .put(command.duplicate())
                 .flip();
     }
@@ -131,6 +136,7 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
                         new UUID(command.getLong(), command.getLong()),
                         command.getLong(),
                         command.getLong());
+        var bytesMax = Math.max(0, command.getLong());
         if (request.seenRevision == 0) {
             return machine.apply(id, command.slice());
         }
@@ -147,7 +153,8 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
             throw expired("the group has forgotten this session or this request");
         }
         var result = machine.apply(id, command.slice());
-        table.remember(request, true, encode(result), id.index(), RESULTS_PER_SESSION_MAX);
+        table.remember(
+                request, true, encode(result, bytesMax), id.index(), RESULTS_PER_SESSION_MAX);
         while (table.sessionCount() * SESSION_BYTES > bytesMax / 2) {
             table.evictSession();
         }
@@ -157,7 +164,7 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
         return result;
     }
 
-    private Result encode(R result) {
+    private Result encode(R result, long bytesMax) {
         var bytes = Callbacks.call("encodeResult", () -> codec.encodeResult(result).clone());
         return new Result(
                 bytes.length > bytesMax / LARGE_RESULT_DIVISOR ? null : ByteBuffer.wrap(bytes));
@@ -181,7 +188,7 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
         return new Refusal(
                 new RaftException.SessionExpired(
                         why
-                                + " (sessionBytesMax): check the state before"
+                                + " (sessionBytesMax, memoryBytesMax): check the state before"
                                 + " proposing it again with a new request id"));
     }
 

@@ -23,6 +23,8 @@ import io.balsa.raft.testkit.world.Fingerprint;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,11 +34,11 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -52,7 +54,8 @@ import java.util.random.RandomGenerator;
 ///             .run(100);
 ///
 /// It checks the invariants after every command and every restore, that all members have the same
-/// state at the same entry, and all of Raft's own properties. A seed determines the whole run. The
+/// state at the same entry, and all of Raft's own properties. At the end, each state machine's
+/// snapshot must give a new one the same state. A seed determines the whole run. The
 /// directories of a [Checkpointing] state machine are real, temporary ones, and have no faults.
 ///
 /// @param <M> the state machine
@@ -130,6 +133,9 @@ public final class StateMachineSimulation<M extends StateMachine<?>> {
         try (var run = new Run()) {
             var system = SystemUnderTest.onDisk(run::open);
             var report = withText ? Simulation.trace(seed, system) : Simulation.run(seed, system);
+            if (report.violation() == null) {
+                run.checkSnapshots();
+            }
             return run.violation == null
                     ? report
                     : new Report(
@@ -144,7 +150,7 @@ public final class StateMachineSimulation<M extends StateMachine<?>> {
         private final Path root = Files.createTempDirectory("balsa-simulation");
 
         /// By their directories.
-        private final Map<String, Machine<?>> opened = new HashMap<>();
+        private final Map<String, Combined> opened = new TreeMap<>();
 
         private @Nullable Violation violation;
 
@@ -156,14 +162,27 @@ public final class StateMachineSimulation<M extends StateMachine<?>> {
             if (own instanceof Checkpointing && disk.list().isEmpty()) {
                 disk.grow("machine-" + opened.size()).close();
             }
-            var name = own instanceof Checkpointing ? disk.list().getFirst() : "";
-            StateMachine<?> plain = own;
-            var machine = Machine.of(plain, root.resolve(name));
-            var crashed = opened.put(name, machine);
+            var name = own instanceof Checkpointing ? disk.list().getFirst() : "" + opened.size();
+            var combined = new Combined(this, own, root.resolve(name));
+            var crashed = opened.put(name, combined);
             if (crashed != null) {
                 crashed.close();
             }
-            return new Combined(this, own, machine);
+            return combined;
+        }
+
+        /// Not every seed makes a member restore a snapshot.
+        void checkSnapshots() {
+            for (var each : opened.values()) {
+                try {
+                    if (violation == null && each.hasApplied) {
+                        each.checkSnapshot();
+                    }
+                } catch (IOException | RuntimeException failure) {
+                    violation = new Violation("snapshots", String.valueOf(failure.getMessage()));
+                    violation.initCause(failure);
+                }
+            }
         }
 
         @Override
@@ -178,14 +197,40 @@ public final class StateMachineSimulation<M extends StateMachine<?>> {
     private final class Combined implements RegisterStateMachine<Result>, Machine<Result> {
         private final Run run;
         private final M own;
+        private final Path directory;
         private final Machine<?> machine;
         private RegisterMap registers = new RegisterMap();
         private long digest;
 
-        Combined(Run run, M own, Machine<?> machine) {
+        private boolean hasApplied;
+
+        Combined(Run run, M own, Path directory) {
             this.run = run;
             this.own = own;
-            this.machine = machine;
+            this.directory = directory;
+            StateMachine<?> plain = own;
+            machine = Machine.of(plain, directory);
+        }
+
+        /// Closes this state machine, and restores a new one from its snapshot.
+        void checkSnapshot() throws IOException {
+            var bytes = new ByteArrayOutputStream();
+            try (var view = view()) {
+                if (view == null) {
+                    return;
+                }
+                view.writeTo(bytes);
+            }
+            close();
+            var copy = new Combined(run, Callbacks.call("the constructor", machines), directory);
+            try {
+                copy.restore(new ByteArrayInputStream(bytes.toByteArray()));
+                if (copy.digest != digest) {
+                    throw new IllegalStateException("a restored state differs from the original");
+                }
+            } finally {
+                copy.close();
+            }
         }
 
         @Override
@@ -206,6 +251,7 @@ public final class StateMachineSimulation<M extends StateMachine<?>> {
             var result = registers.apply(id, command.slice(command.position(), length));
             machine.apply(id, command.position(command.position() + length).slice());
             check("after entry " + id);
+            hasApplied = true;
             return result;
         }
 
@@ -258,6 +304,7 @@ public final class StateMachineSimulation<M extends StateMachine<?>> {
         public EntryId reopen() {
             registers = new RegisterMap();
             machine.reopen();
+            hasApplied = false;
             return EntryId.NONE;
         }
 
@@ -313,7 +360,7 @@ public final class StateMachineSimulation<M extends StateMachine<?>> {
         }
 
         @Override
-        public ByteBuffer envelope(ByteBuffer command, @Nullable RequestId id) {
+        public ByteBuffer envelope(ByteBuffer command, @Nullable RequestId id, long shareBytes) {
             return command;
         }
 
@@ -344,6 +391,7 @@ public final class StateMachineSimulation<M extends StateMachine<?>> {
 
         @Override
         public void close() {
+            hasApplied = false;
             machine.close();
         }
     }
