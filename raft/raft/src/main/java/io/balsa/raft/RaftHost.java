@@ -98,7 +98,8 @@ public interface RaftHost<R> extends AutoCloseable {
     ///
     /// Completes when this host can be stopped: it leads no group, and each group has a quorum
     /// without it, of replicas that are up to date, apply, and are not on a drained host. Otherwise
-    /// it fails with [RaftException.TimedOut], which names the groups.
+    /// it fails with [RaftException.TimedOut], which names the groups, and the host stays drained.
+    /// So drain one host at a time: two that a group cannot spare together may both fail.
     CompletableFuture<Void> drain();
 
     /// Lets this host take its share of the leaders again. Cancels a pending [#drain].

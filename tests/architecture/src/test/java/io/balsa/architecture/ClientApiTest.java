@@ -42,6 +42,9 @@ class ClientApiTest {
 
     @Test
     void mentionsNoRelocatedType() {
+        assertThat(PublicApi.types(API))
+                .extracting(JavaClass::getSimpleName)
+                .contains("Keys", "BalsaCluster");
         assertThat(PublicApi.mentions(API, RELOCATED)).isEmpty();
     }
 
