@@ -15,6 +15,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
     <sources>.</sources>
+    <raft.test>none</raft.test>
     <junit.version>5.12.2</junit.version>
   </properties>
 
@@ -78,6 +79,7 @@
         <configuration>
           <testIncludes>
             <testInclude>**/${test}.java</testInclude>
+            <testInclude>${raft.test}.java</testInclude>
             <testInclude>Shop.java</testInclude>
           </testIncludes>
         </configuration>
@@ -85,11 +87,30 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
+        <configuration>
+          <test>${test},${raft.test}</test>
+        </configuration>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <id>raft</id>
+      <activation>
+        <jdk>[21,)</jdk>
+      </activation>
+      <properties>
+        <maven.compiler.release>21</maven.compiler.release>
+        <raft.test>RaftLibraryTest</raft.test>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>io.balsa</groupId>
+          <artifactId>balsa-raft</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>spring-boot-3.5</id>
       <properties>

@@ -3,7 +3,8 @@
 #
 #   JAVA17_HOME=/path/to/jdk-17 tests/compatibility/libraries/run.sh [PROFILE:JAVA ...]
 #
-# Each application is a profile of pom.xml. On Java 17, its members are processes; on Java 25, they share its JVM.
+# Each application is a profile of pom.xml. On Java 17, its members are processes; on Java 25, they share its JVM,
+# and so do hosts of the Raft library.
 # BALSA_REPOSITORY is a directory with artifacts that are already deployed (default: builds them).
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
@@ -21,7 +22,7 @@ local_repository=$tree/target/libraries-repository
 # The applications must see the published POMs, which differ from those in the source tree.
 deploy() {
   (cd "$tree" && mvn -B -ntp -q deploy -DskipChecks -Dmaven.test.skip -Dmaven.{install,javadoc,source}.skip \
-    -pl integrations/bom,integrations/junit,integrations/spring-boot -am \
+    -pl deploy/shaded-raft,integrations/bom,integrations/junit,integrations/spring-boot -am \
     -DaltDeploymentRepository="libraries::file://$repository")
 }
 

@@ -66,5 +66,10 @@ class ClientApiTest {
                                                 .matches("at[A-Z].*|isEnabledForLevel|make.*"))
                                 .map(call -> call.getOriginOwner().getSimpleName()))
                 .containsOnly("LogFields");
+        assertThat(
+                        Classes.BALSA.stream()
+                                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                                .map(dependency -> dependency.getTargetClass().getName()))
+                .noneMatch(name -> name.matches("org\\.slf4j\\.helpers\\..*Logger"));
     }
 }

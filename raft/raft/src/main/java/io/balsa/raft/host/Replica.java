@@ -15,6 +15,7 @@ import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.hosting.Hosting;
+import io.balsa.raft.node.hosting.MemberLogger;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
@@ -39,7 +40,7 @@ final class Replica<R> implements Hosting.Owner {
     private final Consumer<Replica<R>> onRemoved;
     private final Hosting hosting;
     private final Map<Object, Subscription> subscriptions = new ConcurrentHashMap<>(0);
-    private final Logger logger;
+    private final MemberLogger logger;
     private final GroupLink link = new GroupLink();
     private final InitialVoters initialVoters = new InitialVoters();
     private volatile boolean hasLoggedConflict;
@@ -64,7 +65,7 @@ final class Replica<R> implements Hosting.Owner {
         this.shared = shared;
         this.onRemoved = onRemoved;
         hosting = new Hosting(shared.host(), this);
-        logger = new GroupLogger(group);
+        logger = MemberLogger.of(group);
     }
 
     RaftSetup.Environment environment(MemberStores stores, RandomGenerator random) {
@@ -203,7 +204,7 @@ final class Replica<R> implements Hosting.Owner {
     // ---- For the member ----
 
     @Override
-    public Logger logger(Logger usual) {
+    public MemberLogger logger(Logger usual) {
         return logger;
     }
 

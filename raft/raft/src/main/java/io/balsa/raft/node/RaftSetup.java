@@ -12,6 +12,7 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.node.hosting.Host;
 import io.balsa.raft.node.hosting.Hosting;
+import io.balsa.raft.node.hosting.MemberLogger;
 import io.balsa.raft.node.machine.CheckedStateMachine;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.NodeRuntime;
@@ -102,7 +103,7 @@ public record RaftSetup<R>(
         }
 
         /// The logger for events that an operator should see. With many groups, it names the group.
-        public Logger logger(Logger usual) {
+        public MemberLogger logger(Logger usual) {
             return hosting.owner().logger(usual);
         }
     }

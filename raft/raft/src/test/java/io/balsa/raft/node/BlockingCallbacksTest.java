@@ -12,6 +12,7 @@ import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.ApplyMonitor;
+import io.balsa.raft.node.hosting.MemberLogger;
 import io.balsa.raft.node.loop.RestoredState;
 import io.balsa.raft.node.monitor.LogLines;
 import io.balsa.raft.spi.Entry;
@@ -116,7 +117,7 @@ class BlockingCallbacksTest {
                         null,
                         Runnable::run,
                         _ -> {});
-        var watch = new ApplyMonitor(MemberId.of(1), applier, lines);
+        var watch = new ApplyMonitor(MemberId.of(1), applier, MemberLogger.of(lines));
         watch.poll(0);
         var command = new Entry(new EntryId(1, 1), Entry.Kind.COMMAND, UTF_8.encode("x"));
         applier.apply(1, List.of(command));

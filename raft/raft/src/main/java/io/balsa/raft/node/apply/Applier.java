@@ -15,6 +15,7 @@ import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.apply.PendingRequest.Command;
 import io.balsa.raft.node.digest.EntriesDigest;
+import io.balsa.raft.node.hosting.MemberLogger;
 import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.machine.Machine.StorageFault;
 import io.balsa.raft.node.machine.Machine.UnavailableException;
@@ -141,7 +142,7 @@ public final class Applier<R> {
     private final Lane lane;
     private final NodeRuntime runtime;
     private final Machine<R> machine;
-    private final Logger log;
+    private final MemberLogger log;
     private final Executor logReader;
     private final AppliedState<R> state;
     private final LogStore store;

@@ -1,9 +1,9 @@
 package io.balsa.raft.node.apply;
 
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.hosting.MemberLogger;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 import java.util.Arrays;
 import java.util.stream.Collectors;
@@ -24,7 +24,7 @@ public final class ApplyMonitor {
     private static final int FRAMES_MAX = 4;
     private final MemberId self;
     private final Applier<?> applier;
-    private final Logger log;
+    private final MemberLogger log;
     private @Nullable Object work;
     private long appliedIndex;
     private long since;
@@ -38,7 +38,7 @@ public final class ApplyMonitor {
     private long directPollAt = Long.MIN_VALUE;
     private long silentUntil = Long.MIN_VALUE;
 
-    public ApplyMonitor(MemberId self, Applier<?> applier, Logger log) {
+    public ApplyMonitor(MemberId self, Applier<?> applier, MemberLogger log) {
         this.self = self;
         this.applier = applier;
         this.log = log;

@@ -7,6 +7,7 @@ import io.balsa.raft.node.PeerMessage.AppliedDigest;
 import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.hosting.Hosting;
+import io.balsa.raft.node.hosting.MemberLogger;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.monitor.CounterRecorder;
 
@@ -56,7 +57,7 @@ public final class DivergenceCheck {
 
     private final MemberId self;
     private final Hosting hosting;
-    private final Logger log;
+    private final MemberLogger log;
     private final PeerTransport.Link link;
     private final Applier<?> applier;
     private final CounterRecorder counterRecorder;

@@ -29,8 +29,8 @@ public final class Hosting {
     /// What has started the member. None of its methods may block.
     public interface Owner {
         /// The logger for events that an operator should see.
-        default Logger logger(Logger usual) {
-            return usual;
+        default MemberLogger logger(Logger usual) {
+            return MemberLogger.of(usual);
         }
 
         /// The member has been granted a permit, and its event loop must run.

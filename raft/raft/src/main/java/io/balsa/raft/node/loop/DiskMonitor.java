@@ -2,8 +2,7 @@ package io.balsa.raft.node.loop;
 
 import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.MemberId;
-
-import org.slf4j.Logger;
+import io.balsa.raft.node.hosting.MemberLogger;
 
 import java.util.Locale;
 
@@ -12,7 +11,7 @@ final class DiskMonitor {
     private final MemberId self;
     private final DiskWriter writer;
     private final long timeoutNanos;
-    private final Logger log;
+    private final MemberLogger log;
     private DiskState state = DiskState.WRITABLE;
 
     /// The last completed write, and since when the next one has been pending.
@@ -22,7 +21,7 @@ final class DiskMonitor {
     private boolean isWaiting;
 
     /// @param timeoutNanos how long a write may take before the disk counts as stalled
-    DiskMonitor(MemberId self, DiskWriter writer, long timeoutNanos, Logger log) {
+    DiskMonitor(MemberId self, DiskWriter writer, long timeoutNanos, MemberLogger log) {
         this.self = self;
         this.writer = writer;
         this.timeoutNanos = timeoutNanos;

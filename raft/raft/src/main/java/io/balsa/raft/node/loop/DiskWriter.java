@@ -6,6 +6,7 @@ import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.hosting.MemberLogger;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.spi.DiskFullException;
@@ -43,7 +44,7 @@ final class DiskWriter {
     private final Queue<Job> jobs = new ConcurrentLinkedQueue<>();
     private final Lane lane;
     private final LogStore store;
-    private final Logger log;
+    private final MemberLogger log;
     private final PeerTransport.Link link;
     private final Inbox<?> inbox;
     private final NodeMetrics metrics;

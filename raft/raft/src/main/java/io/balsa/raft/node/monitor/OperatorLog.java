@@ -11,6 +11,7 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.node.hosting.MemberLogger;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,17 +33,17 @@ public final class OperatorLog {
 
     private final MemberId self;
     private final long timeoutNanos;
-    private final Logger log;
+    private final MemberLogger log;
     private final UnprovenVoterWarnings unprovenVoters;
 
     private boolean isForgeryLogged;
     private long forgeryLoggedAt;
 
     public OperatorLog(MemberId self, Timing timing) {
-        this(self, timing, LOG);
+        this(self, timing, MemberLogger.of(LOG));
     }
 
-    public OperatorLog(MemberId self, Timing timing, Logger log) {
+    public OperatorLog(MemberId self, Timing timing, MemberLogger log) {
         this.self = self;
         this.timeoutNanos = timing.electionMinNanos();
         this.log = log;

@@ -5,8 +5,7 @@ import io.balsa.raft.model.FollowerProgress;
 import io.balsa.raft.model.FollowerProgress.Phase;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-
-import org.slf4j.Logger;
+import io.balsa.raft.node.hosting.MemberLogger;
 
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -18,11 +17,11 @@ import java.util.TreeSet;
 final class UnprovenVoterWarnings {
     private final MemberId self;
     private final long timeoutNanos;
-    private final Logger log;
+    private final MemberLogger log;
     private final SortedMap<MemberId, Long> missedSince = new TreeMap<>();
     private final SortedSet<MemberId> warned = new TreeSet<>();
 
-    UnprovenVoterWarnings(MemberId self, long timeoutNanos, Logger log) {
+    UnprovenVoterWarnings(MemberId self, long timeoutNanos, MemberLogger log) {
         this.self = self;
         this.timeoutNanos = timeoutNanos;
         this.log = log;

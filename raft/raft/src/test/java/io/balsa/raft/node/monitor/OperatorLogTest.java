@@ -17,6 +17,7 @@ import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.node.LocalGroup;
+import io.balsa.raft.node.hosting.MemberLogger;
 
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,7 @@ class OperatorLogTest {
             new LogState(EntryId.NONE, EntryId.NONE, 1, 1, 1, new EntryId(1, 1));
 
     private final LogLines lines = new LogLines();
-    private final OperatorLog log = new OperatorLog(TWO, TIMING, lines);
+    private final OperatorLog log = new OperatorLog(TWO, TIMING, MemberLogger.of(lines));
     private RaftState shown = state(MembershipStatus.VOTER, LogTrust.PROVEN, 1);
 
     private static RaftState state(

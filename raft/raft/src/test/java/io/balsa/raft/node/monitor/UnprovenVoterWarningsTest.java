@@ -9,6 +9,7 @@ import io.balsa.raft.model.FollowerProgress.Phase;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.node.LocalGroup;
+import io.balsa.raft.node.hosting.MemberLogger;
 
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,7 @@ class UnprovenVoterWarningsTest {
 
     private final LogLines lines = new LogLines();
     private final UnprovenVoterWarnings log =
-            new UnprovenVoterWarnings(MemberId.of(1), TIMEOUT, lines);
+            new UnprovenVoterWarnings(MemberId.of(1), TIMEOUT, MemberLogger.of(lines));
     private Membership membership = LocalGroup.voters(3);
 
     private static FollowerProgress progress(Phase phase, long heardAt, boolean counts) {
