@@ -675,6 +675,10 @@
                 <shadedPattern>io.balsa.shaded.io.balsa.client.watch.</shadedPattern>
               </relocation>
               <relocation>
+                <pattern>io.balsa.kv.</pattern>
+                <shadedPattern>io.balsa.shaded.io.balsa.kv.</shadedPattern>
+              </relocation>
+              <relocation>
                 <pattern>io.balsa.raft.</pattern>
                 <shadedPattern>io.balsa.shaded.io.balsa.raft.</shadedPattern>
               </relocation>
