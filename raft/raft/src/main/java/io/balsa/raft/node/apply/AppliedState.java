@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 
@@ -35,8 +34,8 @@ final class AppliedState<R> {
     private volatile long index;
     private long term;
 
-    /// The results of a batch that [#apply] has yet to pass.
-    private Iterator<R> batch = Collections.emptyIterator();
+    /// The results of a batch that [#apply] has yet to pass; null if there are none.
+    private @Nullable Iterator<R> batch;
 
     private MembershipEntry membership = new MembershipEntry(EntryId.NONE, Membership.NONE);
 
@@ -116,7 +115,7 @@ final class AppliedState<R> {
 
     /// Whether the state machine is ahead of [#index].
     boolean isInBatch() {
-        return batch.hasNext();
+        return batch != null;
     }
 
     /// Applies the next entry, and returns the result of a command.
@@ -137,7 +136,7 @@ final class AppliedState<R> {
         observer.onApply(entry.id());
         try {
             var result =
-                    batch.hasNext() ? batch.next() : machine.apply(entry.id(), entry.payload());
+                    batch == null ? machine.apply(entry.id(), entry.payload()) : takeResult(batch);
             add(entry);
             observer.onApplied(entry);
             return result;
@@ -145,6 +144,14 @@ final class AppliedState<R> {
             add(entry);
             throw refusal;
         }
+    }
+
+    private R takeResult(Iterator<R> results) {
+        var result = results.next();
+        if (!results.hasNext()) {
+            batch = null;
+        }
+        return result;
     }
 
     /// Each initial member writes the first entry itself, and may know the others by other

@@ -714,20 +714,22 @@ public final class Applier<R> {
         var id = entry.id();
         if (id.term() > state.term()) {
             awaited.enter(id.term());
+            Callbacks.clearInterrupt();
         }
         try {
             var result = state.apply(entry);
             var caller = entry.kind() == Entry.Kind.COMMAND ? takeCaller(id) : null;
             if (caller != null) {
                 caller.complete(id, result);
+                Callbacks.clearInterrupt();
             }
         } catch (Machine.Refusal refusal) {
             var caller = takeCaller(id);
             if (caller != null) {
                 caller.fail(refusal.reason());
+                Callbacks.clearInterrupt();
             }
         }
-        Callbacks.clearInterrupt();
         if (EntriesDigest.isEnd(id.index())) {
             onSpan.accept(digest());
         }

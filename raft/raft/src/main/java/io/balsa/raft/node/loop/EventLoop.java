@@ -250,11 +250,14 @@ final class EventLoop<R> {
     /// that restores its own snapshot at a start counts as it did before.
     private boolean hasRecovered() {
         var applied = lanes.applier().appliedIndex();
+        return applied >= receivedIndex
+                && lanes.applier().isIntact()
+                && (applied >= Math.max(1, raft.membershipEntry().index()) || !isNewMember());
+    }
+
+    private boolean isNewMember() {
         var status = raft.membershipStatus();
-        var isNew = status == MembershipStatus.LEARNER || status == MembershipStatus.NOT_A_MEMBER;
-        var needed =
-                Math.max(receivedIndex, isNew ? Math.max(1, raft.membershipEntry().index()) : 0);
-        return applied >= needed && lanes.applier().isIntact();
+        return status == MembershipStatus.LEARNER || status == MembershipStatus.NOT_A_MEMBER;
     }
 
     private void setApply(ApplyState next) {

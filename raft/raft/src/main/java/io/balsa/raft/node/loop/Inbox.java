@@ -275,9 +275,13 @@ public final class Inbox<R> {
                 if (receive.isCharged()) {
                     memory.add(-receive.bytes());
                 }
-            } else if (itemCount(item) > 0) {
-                requests.remove(itemCount(item), bytes(item));
-                memory.add(-bytes(item));
+            } else {
+                var count = itemCount(item);
+                if (count > 0) {
+                    var bytes = bytes(item);
+                    requests.remove(count, bytes);
+                    memory.add(-bytes);
+                }
             }
             consumer.accept(item);
         }
@@ -304,43 +308,28 @@ public final class Inbox<R> {
         }
     }
 
+    /// A chain of tests, because a type switch costs several times as much for each proposal.
     private static int itemCount(Item<?> item) {
-        return switch (item) {
-            case Item.Propose<?> unused -> 1;
-            case Item.Read<?> unused -> 1;
-            case Item.CreateGroup<?> unused -> 1;
-            case Item.ChangeGroup<?> unused -> 1;
-            case Item.TrustDecision<?> unused -> 1;
-            case Item.ProposeAll<?> all -> all.callers().size();
-            case Item.TimedProposal<?> timedProposal -> itemCount(timedProposal.proposal());
-            case Item.Receive<?> unused -> 0;
-            case Item.ExpireLater<?> unused -> 0;
-            case Item.Unreachable<?> unused -> 0;
-            case Item.Persisted<?> unused -> 0;
-            case Item.OperatorEvent<?> unused -> 0;
-            case Item.LaneEvent<?> unused -> 0;
-            case Item.AwaitState<?> unused -> 0;
-            case Item.Start<?> unused -> 0;
-        };
+        if (item instanceof Item.Propose || item instanceof Item.Read) {
+            return 1;
+        } else if (item instanceof Item.ProposeAll<?> all) {
+            return all.callers().size();
+        } else if (item instanceof Item.TimedProposal<?> timed) {
+            return itemCount(timed.proposal());
+        }
+        var isChange =
+                item instanceof Item.CreateGroup
+                        || item instanceof Item.ChangeGroup
+                        || item instanceof Item.TrustDecision;
+        return isChange ? 1 : 0;
     }
 
     private static long bytes(Item<?> request) {
-        return switch (request) {
-            case Item.Propose<?>(var pending) -> pending.bytes();
-            case Item.ProposeAll<?> all -> all.bytes();
-            case Item.TimedProposal<?> timedProposal -> bytes(timedProposal.proposal());
-            case Item.Receive<?> unused -> 0;
-            case Item.Read<?> unused -> 0;
-            case Item.CreateGroup<?> unused -> 0;
-            case Item.ChangeGroup<?> unused -> 0;
-            case Item.TrustDecision<?> unused -> 0;
-            case Item.OperatorEvent<?> unused -> 0;
-            case Item.ExpireLater<?> unused -> 0;
-            case Item.Unreachable<?> unused -> 0;
-            case Item.Persisted<?> unused -> 0;
-            case Item.LaneEvent<?> unused -> 0;
-            case Item.AwaitState<?> unused -> 0;
-            case Item.Start<?> unused -> 0;
-        };
+        if (request instanceof Item.Propose<?>(var pending)) {
+            return pending.bytes();
+        } else if (request instanceof Item.ProposeAll<?> all) {
+            return all.bytes();
+        }
+        return request instanceof Item.TimedProposal<?> timed ? bytes(timed.proposal()) : 0;
     }
 }

@@ -45,6 +45,7 @@ final class GuardedMachine<R> implements Machine<R> {
     private static final Logger LOG = LoggerFactory.getLogger(StateMachine.class);
 
     private final StateMachine<R> machine;
+    private final boolean isBatching;
     private final @Nullable Snapshotting snapshots;
     private final @Nullable Checkpoints checkpoints;
     private final Incremental.@Nullable Merger merger;
@@ -53,6 +54,7 @@ final class GuardedMachine<R> implements Machine<R> {
 
     GuardedMachine(StateMachine<R> machine, @Nullable Path directory) {
         this.machine = machine;
+        isBatching = machine instanceof Batching;
         if (machine instanceof Durable && machine instanceof ExactlyOnce) {
             throw new IllegalArgumentException(
                     "a Durable state machine would be ahead of its sessions after a"
@@ -100,7 +102,7 @@ final class GuardedMachine<R> implements Machine<R> {
 
     @Override
     public boolean batches(Entry command) {
-        return machine instanceof Batching;
+        return isBatching;
     }
 
     @Override

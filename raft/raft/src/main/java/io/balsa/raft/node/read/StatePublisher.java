@@ -148,6 +148,7 @@ public final class StatePublisher {
     }
 
     /// Whether only the positions in the logs differ.
+    @SuppressWarnings("ReferenceEquality") // Most states share their followers.
     static boolean isOfSameGroup(RaftState before, RaftState after) {
         return before.term() == after.term()
                 && before.apply() == after.apply()
@@ -155,7 +156,8 @@ public final class StatePublisher {
                 && before.logTrust() == after.logTrust()
                 && Objects.equals(before.leader(), after.leader())
                 && before.role().getClass() == after.role().getClass()
-                && before.followers().keySet().equals(after.followers().keySet())
+                && (before.followers() == after.followers()
+                        || before.followers().keySet().equals(after.followers().keySet()))
                 && before.membershipStatus() == after.membershipStatus()
                 && before.effective().equals(after.effective())
                 && before.committed().equals(after.committed());
