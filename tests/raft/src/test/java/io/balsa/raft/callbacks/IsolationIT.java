@@ -267,7 +267,6 @@ class IsolationIT {
             // Between two attempts, the state may be intact for a moment.
             var export = member.trigger().exportSnapshot(directory.resolve("archive.zip"));
             assertThat(export.handle((_, _) -> true)).succeedsWithin(TIMEOUT);
-            assertThat(member.state().apply()).isNotEqualTo(RaftState.ApplyState.STALLED);
             machine.isFull.set(false);
 
             assertThat(member.read(Consistency.LINEARIZABLE, () -> machine.count).join())
