@@ -122,9 +122,9 @@ class HealingIT {
         assertIsHealthy();
     }
 
-    /// Nothing on this member could rebuild the state, and the others are not known to have it.
+    /// Nothing on this member could rebuild the state, and the group's may be older.
     @Test
-    void aStateWithoutItsLogIsKeptUntilAnotherMemberHasReplacedIt() throws IOException {
+    void aStateWithoutItsLogIsKept() throws IOException {
         stopAll();
         var quarantine = directory.resolve("member-3/machine/state.damaged");
         delete(directory.resolve("member-3/log"));
@@ -147,7 +147,7 @@ class HealingIT {
         }
         start(3);
         assertIsHealthy();
-        assertThat(quarantine).doesNotExist();
+        assertThat(files(quarantine.resolve("1"), "*.sst")).isNotEmpty();
     }
 
     @Test

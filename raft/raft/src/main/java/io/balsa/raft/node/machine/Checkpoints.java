@@ -46,7 +46,7 @@ import java.util.stream.Stream;
 /// The snapshots and files of a [Checkpointing] state machine.
 ///
 ///     state/          the open state, which is replaced at each start
-///     state.damaged/  states whose log was lost, until another member's snapshot has arrived
+///     state.damaged/  states whose log was lost, until an operator deletes them
 ///     checkpoint/     the checkpoint that is being stored
 ///     blobs/          the files of snapshots, each named by a digest of its content
 ///
@@ -59,7 +59,8 @@ import java.util.stream.Stream;
 ///
 /// **Crashes.** Blobs are durable before their snapshot is, and deleted only after a later one has
 /// replaced it. The open state need not survive, because the latest snapshot and the log rebuild
-/// it. If the log is lost, it is quarantined instead of deleted.
+/// it. If the log is lost, it is quarantined and never deleted here: its last entry is unknown, so
+/// nothing proves that the group's state is as new.
 ///
 /// **Threads.** The apply lane opens the state and makes checkpoints, the snapshot lane stores
 /// them, and the transfer lane sends and receives. The lock guards the sets of blobs in use.
@@ -183,7 +184,6 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
         var restored = items.stream().map(Item::blob).distinct().toList();
         if (!restored.isEmpty() && restored.equals(offer())) {
             retain(restored, false);
-            FileDisk.deleteDirectory(quarantine);
         }
     }
 
@@ -195,7 +195,10 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
         }
         var target = quarantine.resolve(Integer.toString(number));
         FileDisk.rename(state, target);
-        LOG.warn("the log is empty, so the earlier state is not used. It is kept in {}", target);
+        LOG.warn(
+                "the log is empty, so the earlier state is not used. It is kept in {}:"
+                        + " delete that once the group is known to have its data",
+                target);
     }
 
     /// A damaged state may fail to close, which must not keep it from being replaced.
