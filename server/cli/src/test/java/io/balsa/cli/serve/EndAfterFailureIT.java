@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.balsa.cli.terminal.ExitCode;
+import io.balsa.client.BalsaClient;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigReader;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -51,9 +53,13 @@ class EndAfterFailureIT {
                         "node.listen_addr", "127.0.0.1:0",
                         "http.listen_addr", "127.0.0.1:0",
                         "raft.log_segment_bytes", "1048576",
-                        "raft.election_timeout_ms", "5000",
                         "cluster.bootstrap", "true");
-        Server.start(ConfigReader.withoutFile(settings)).close();
+        try (var server = Server.start(ConfigReader.withoutFile(settings));
+                var client = BalsaClient.of("" + server.clientAddress())) {
+            for (var seconds = 2; seconds <= 60; seconds++) {
+                client.leases().grant(Duration.ofSeconds(seconds));
+            }
+        }
         var pipe = directory.resolve("cert.pem");
         assertThat(new ProcessBuilder("mkfifo", "" + pipe).start().waitFor()).isZero();
         var tls = Stream.of("tls.auto=true", "tls.auto_dir=" + directory);
@@ -64,7 +70,7 @@ class EndAfterFailureIT {
         try (var member = ServeProcess.start(options.toArray(String[]::new));
                 var _ = Files.newOutputStream(pipe)) {
             failWrites(member);
-            // Its election timeout expires, and it must write its vote.
+            // A lease expires each second, which is a write.
             member.await("member 1 is stopping");
             member.terminate();
 
