@@ -280,7 +280,8 @@ cost() {
 library_options() {
   option contenders "$1" 'implementations to compare'
   option clients "$2" 'numbers of writes in flight'
-  option rounds "$3" 'rounds for each number of clients'
+  option forks 1 'processes per contender, one after the other; take several to compare two builds'
+  option rounds "$3" 'rounds for each number of clients, in each fork'
   option seconds "$4" 'length of a round, per contender'
   option warmup 30.0 'seconds of warm-up per contender'
   option baseline '' "another built source tree, whose contenders are named NAME@baseline"
@@ -295,7 +296,8 @@ compare_libraries() {
     paths+=("path.$name=$built/classes:$(<"$built/classpath")")
   done
   heap=256m java_benchmark group.LibraryComparison "contenders=${opt[contenders]//,/;}" "clients=${opt[clients]//,/;}" \
-    "rounds=${opt[rounds]}" "seconds=${opt[seconds]}" "warmup=${opt[warmup]}" "directory=$here/target" "${paths[@]}" "$@"
+    "forks=${opt[forks]}" "rounds=${opt[rounds]}" "seconds=${opt[seconds]}" "warmup=${opt[warmup]}" \
+    "directory=$here/target" "${paths[@]}" "$@"
 }
 
 # compare_in_memory ARGUMENT...: the same with empty commands, as in OpenRaft's benchmark.
