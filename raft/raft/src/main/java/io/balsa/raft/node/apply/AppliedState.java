@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// The state machine and what it has applied: the last entry, the membership at that entry, and a
 /// digest of the entries. Confined to the apply lane, except for [#index].
@@ -31,7 +32,7 @@ final class AppliedState<R> {
     private final Observer observer;
 
     private final EntriesDigest entries = new EntriesDigest();
-    private volatile long index;
+    private final AtomicLong index = new AtomicLong();
     private long term;
 
     /// The results of a batch that [#apply] has yet to pass; null if there are none.
@@ -66,13 +67,13 @@ final class AppliedState<R> {
 
     private void moveTo(EntryId last) {
         term = last.term();
-        index = last.index();
+        index.set(last.index());
         entries.beginAt(last.index() + 1);
     }
 
     /// The last applied entry. Can be called on any thread.
     long index() {
-        return index;
+        return index.get();
     }
 
     /// The term of the last applied entry. No entry of an earlier term will be applied.
@@ -81,7 +82,7 @@ final class AppliedState<R> {
     }
 
     EntryId last() {
-        return new EntryId(term, index);
+        return new EntryId(term, index());
     }
 
     Membership membership() {
@@ -90,7 +91,7 @@ final class AppliedState<R> {
 
     PeerMessage.AppliedDigest digest() {
         return new PeerMessage.AppliedDigest(
-                entries.firstIndex(), index, entries.value(), machine.stateDigest(), false);
+                entries.firstIndex(), index(), entries.value(), machine.stateDigest(), false);
     }
 
     /// Takes a snapshot if one is due.
@@ -121,7 +122,7 @@ final class AppliedState<R> {
     /// Applies the next entry, and returns the result of a command.
     @Nullable R apply(Entry entry) {
         var id = entry.id();
-        check(id.index() == index + 1, "entries are applied in order, each once");
+        check(id.index() == index() + 1, "entries are applied in order, each once");
         if (entry.kind() == Entry.Kind.COMMAND) {
             return applyCommand(entry);
         }
@@ -169,7 +170,7 @@ final class AppliedState<R> {
     private void add(Entry entry) {
         term = entry.id().term();
         entries.add(entry);
-        index = entry.id().index();
+        index.setRelease(entry.id().index()); // The lane has a fence after each work item.
     }
 
     /// Replaces the state by that of a snapshot.

@@ -263,12 +263,16 @@ public final class Inbox<R> {
         isCutShort = leavesOthers || leavesRequests;
     }
 
-    /// Returns whether it left items because of the limit.
+    /// Returns whether it left items because of the limit. The requests leave their budgets
+    /// together, because callers contend for those.
     private boolean drain(Queue<Item<R>> queue, int limit, Consumer<Item<R>> consumer) {
-        for (var taken = 0; taken < limit; taken++) {
+        var count = 0;
+        var bytes = 0L;
+        var taken = 0;
+        for (; taken < limit; taken++) {
             var item = queue.poll();
             if (item == null) {
-                return false;
+                break;
             }
             if (item instanceof Item.Receive<R> receive) {
                 messages.remove(1, receive.bytes());
@@ -276,16 +280,16 @@ public final class Inbox<R> {
                     memory.add(-receive.bytes());
                 }
             } else {
-                var count = itemCount(item);
-                if (count > 0) {
-                    var bytes = bytes(item);
-                    requests.remove(count, bytes);
-                    memory.add(-bytes);
-                }
+                count += itemCount(item);
+                bytes += bytes(item);
             }
             consumer.accept(item);
         }
-        return !queue.isEmpty();
+        if (count > 0) {
+            requests.remove(count, bytes);
+            memory.add(-bytes);
+        }
+        return taken == limit && !queue.isEmpty();
     }
 
     private static <R> void fail(Item<R> item, RaftException.Stopped reason) {

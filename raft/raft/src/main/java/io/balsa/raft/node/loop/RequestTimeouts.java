@@ -23,7 +23,9 @@ final class RequestTimeouts {
 
     private static final class Timeout {
         final long expiry;
-        volatile @Nullable PendingRequest request;
+
+        /// Cleared on any thread, but not volatile: a stale value is a request that is done.
+        @Nullable PendingRequest request;
 
         Timeout(PendingRequest request) {
             this.expiry = request.expiry();
