@@ -26,7 +26,7 @@ main() {
   load=(--keys $((opt[mib] * 1024)) --value-bytes 1000 --clients 256 --endpoints "$(size=2 endpoints "$port")")
   build_balsa
   start_balsa "$port" snapshot.entries_max=5000 snapshot.max_delta_chain=100 \
-    raft.log_retention_entries=0 raft.log_retention_bytes=0
+    internal.log_retention_entries=0 internal.log_retention_bytes=0
   await_ready "$(endpoints "$port")"
   fill "${load[@]}"
   await_ready "$lagging"

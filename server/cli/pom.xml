@@ -117,19 +117,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <!-- What `balsa config example` prints. -->
-      <resource>
-        <directory>${project.basedir}/../..</directory>
-        <includes>
-          <include>config.toml.example</include>
-        </includes>
-        <targetPath>io/balsa/cli/config</targetPath>
-      </resource>
-    </resources>
     <plugins>
       <!-- The launcher runs this jar, with its dependencies in lib. -->
       <plugin>

@@ -32,7 +32,7 @@ run_cases() {
 }
 
 # Without a limit on streams, h2spec would skip a case.
-options=(--set cluster.bootstrap=true --set limits.calls_per_connection_max=1000)
+options=(--set cluster.bootstrap=true --set internal.calls_per_connection_max=1000)
 members=2
 begin
 (cd "$here" && go build -o "$work_dir/h2spec" .) 9>&-

@@ -42,7 +42,7 @@ class EmbeddedTest {
         var options =
                 MemberOptions.standalone(directory)
                         .withClientPort("127.0.0.1:0")
-                        .with("tracing.enabled", "true");
+                        .with("tracing.endpoint", "http://127.0.0.1:4318/v1/traces");
         try (var context = SpringApplication.run(Application.class, "--server.port=0");
                 var member = EmbeddedMember.start(options);
                 var client = member.newClient(defaults -> defaults.withTimeout(TIMEOUT))) {
@@ -66,8 +66,7 @@ class EmbeddedTest {
                         .withClientPort("127.0.0.1:0")
                         .with("tls.cert_file", certificate.toString())
                         .with("tls.key_file", key.toString())
-                        .with("auth.token", "jwt")
-                        .with("auth.jwt_sign_method", "es256")
+                        .with("auth.token", "es256")
                         .with("auth.jwt_private_key_file", key.toString());
         var root = new ClientOptions.Login("root", "secret");
         try (var member = EmbeddedMember.start(options)) {

@@ -36,7 +36,7 @@ make_certificate
 scheme=https
 export CURL_CA_BUNDLE=$work_dir/ca.pem
 start_three --set "tls.cert_file=$work_dir/member.pem" --set "tls.key_file=$work_dir/member-key.pem" \
-  --set "backup.url=$work_dir/backups" --set metrics.extensive=true \
+  --set "backup.url=$work_dir/backups" --set internal.extensive_metrics=true \
   --set snapshot.entries_max=2 --set snapshot.max_delta_chain=1
 for key in a b c d e f g h; do request "$leader" "/kv/$key" --data value; done
 request "$leader" /readyz

@@ -59,7 +59,7 @@ public final class BalsaMember {
         settings.put("node.listen_addr", "127.0.0.1:" + ports.get(id - 1));
         settings.put("node.data_dir", directory.toString());
         settings.put("http.listen_addr", "127.0.0.1:0");
-        settings.put("raft.log_segment_bytes", "" + SEGMENT_BYTES);
+        settings.put("internal.log_segment_bytes", "" + SEGMENT_BYTES);
         // Keeps the leader stable through brief stalls of a busy machine.
         settings.put("raft.election_timeout_ms", "2000");
         if (ports.size() > 1) {

@@ -47,7 +47,7 @@ class BalsaAutoConfigurationIT {
                 EmbeddedMember.start(
                         MemberOptions.standalone(directory)
                                 .withClientPort("127.0.0.1:0")
-                                .with("raft.log_segment_bytes", "" + (4 << 20)));
+                                .with("internal.log_segment_bytes", "" + (4 << 20)));
     }
 
     @AfterAll

@@ -55,7 +55,7 @@ class ImportedSettingsIT {
         return EmbeddedMember.start(
                 MemberOptions.standalone(directory)
                         .withClientPort(endpoint)
-                        .with("raft.log_segment_bytes", "" + (4 << 20)));
+                        .with("internal.log_segment_bytes", "" + (4 << 20)));
     }
 
     @AfterEach

@@ -27,7 +27,7 @@ final class MemberRule extends ExternalResource {
         member =
                 EmbeddedMember.start(
                         MemberOptions.standalone(directory)
-                                .with("raft.log_segment_bytes", "" + (4 << 20)));
+                                .with("internal.log_segment_bytes", "" + (4 << 20)));
     }
 
     @Override

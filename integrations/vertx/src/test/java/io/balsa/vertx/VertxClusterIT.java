@@ -36,7 +36,8 @@ class VertxClusterIT {
     @Test
     void aNodeRegistersAgainAfterLosingItsLease(@TempDir Path directory) throws Exception {
         var options =
-                MemberOptions.standalone(directory).with("raft.log_segment_bytes", "" + (4 << 20));
+                MemberOptions.standalone(directory)
+                        .with("internal.log_segment_bytes", "" + (4 << 20));
         try (var member = EmbeddedMember.start(options)) {
             var keys = member.client().keys();
             var here = join(member);
@@ -66,7 +67,7 @@ class VertxClusterIT {
         var options =
                 MemberOptions.standalone(directory)
                         .withClientPort("127.0.0.1:0")
-                        .with("raft.log_segment_bytes", "" + (4 << 20));
+                        .with("internal.log_segment_bytes", "" + (4 << 20));
         try (var member = EmbeddedMember.start(options)) {
             Greeter.main(new String[] {member.endpoint().orElseThrow()});
 
@@ -79,7 +80,8 @@ class VertxClusterIT {
     @Test
     void aPutDoesNotReadThePreviousValue(@TempDir Path directory) throws Exception {
         var options =
-                MemberOptions.standalone(directory).with("raft.log_segment_bytes", "" + (4 << 20));
+                MemberOptions.standalone(directory)
+                        .with("internal.log_segment_bytes", "" + (4 << 20));
         try (var member = EmbeddedMember.start(options)) {
             var keys = member.client().keys();
             var node = join(member);
@@ -99,7 +101,8 @@ class VertxClusterIT {
     @Test
     void aNodeRepairsItsKeysAndIgnoresOthers(@TempDir Path directory) throws Exception {
         var options =
-                MemberOptions.standalone(directory).with("raft.log_segment_bytes", "" + (4 << 20));
+                MemberOptions.standalone(directory)
+                        .with("internal.log_segment_bytes", "" + (4 << 20));
         try (var member = EmbeddedMember.start(options)) {
             var keys = member.client().keys();
             keys.put(CLUSTER + "subscriptions/README", "not a subscription");

@@ -1,18 +1,21 @@
 package io.balsa.server;
 
-import io.balsa.server.config.EffectiveSetting;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.config.Setting;
+import io.balsa.server.config.Settings;
+import io.balsa.server.config.Values.Effective;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 
 /// The settings that a member runs with: those of its start, and what reloads have changed since.
 /// Thread-safe.
 public final class RunningConfig {
-    private final Map<String, EffectiveSetting> running;
+    private final Map<Setting<?>, Effective> running;
 
     /// The differences between a configuration and the running one, such as `logging.level: "info"
     /// -> "debug"`.
@@ -20,51 +23,50 @@ public final class RunningConfig {
     /// @param pending those that need a restart
     public record Changes(List<String> reloaded, List<String> pending) {}
 
-    public RunningConfig(List<EffectiveSetting> atStartup) {
-        this.running = byKey(atStartup);
+    public RunningConfig(ServerConfig atStartup) {
+        this.running = bySetting(atStartup);
     }
 
     /// One line for each setting, with its source.
     public synchronized String text() {
         var text = new StringBuilder();
-        running.forEach((key, setting) ->
-                text.append("%s = %s # %s\n".formatted(key, value(running, key), setting.place())));
+        running.forEach((setting, effective) ->
+                text.append(
+                        "%s = %s # %s\n".formatted(setting, value(effective), effective.place())));
         return text.toString();
     }
 
     /// Takes over the settings that can be reloaded. The others stay pending, in later calls too.
-    public synchronized Changes update(List<EffectiveSetting> settings) {
-        var wanted = byKey(settings);
-        var keys = new LinkedHashSet<>(wanted.keySet());
-        keys.addAll(running.keySet()); // The list of peers may have become shorter.
-        var hasSameBackups = value(running, "backup.url").equals(value(wanted, "backup.url"));
+    public synchronized Changes update(ServerConfig config) {
+        var wanted = bySetting(config);
+        var hasSameBackups =
+                value(running.get(Settings.BACKUP_URL))
+                        .equals(value(wanted.get(Settings.BACKUP_URL)));
         var changes = new Changes(new ArrayList<>(), new ArrayList<>());
-        for (var key : keys) {
+        for (var setting : Settings.all()) {
             var isReloadable =
-                    ServerConfig.RELOADABLE.contains(key)
-                            && (hasSameBackups || !key.startsWith("backup."));
-            if (!value(running, key).equals(value(wanted, key))) {
+                    setting.isReloadable()
+                            && (hasSameBackups || !setting.key().startsWith("backup."));
+            var from = value(running.get(setting));
+            var to = value(wanted.get(setting));
+            if (!from.equals(to)) {
                 (isReloadable ? changes.reloaded : changes.pending)
-                        .add(
-                                "%s: %s -> %s"
-                                        .formatted(key, value(running, key), value(wanted, key)));
+                        .add("%s: %s -> %s".formatted(setting, from, to));
             }
-            var setting = wanted.get(key);
-            if (isReloadable && setting != null) {
-                running.put(key, setting);
+            if (isReloadable) {
+                running.compute(setting, (_, _) -> wanted.get(setting));
             }
         }
         return changes;
     }
 
-    private static String value(Map<String, EffectiveSetting> settings, String key) {
-        var setting = settings.get(key);
+    private static String value(@Nullable Effective setting) {
         return setting == null || setting.value().isEmpty() ? "none" : setting.value();
     }
 
-    private static Map<String, EffectiveSetting> byKey(List<EffectiveSetting> settings) {
-        var byKey = new LinkedHashMap<String, EffectiveSetting>();
-        settings.forEach(setting -> byKey.put(setting.key(), setting));
-        return byKey;
+    private static Map<Setting<?>, Effective> bySetting(ServerConfig config) {
+        var all = new LinkedHashMap<Setting<?>, Effective>();
+        config.effective().forEach(effective -> all.put(effective.setting(), effective));
+        return all;
     }
 }

@@ -150,8 +150,8 @@ class CorruptDataIT {
 
     private static void takeSnapshotsOften(Map<String, String> settings) {
         settings.put("snapshot.entries_max", "50");
-        settings.put("raft.log_retention_entries", "0");
-        settings.put("raft.log_segment_bytes", "1048576");
+        settings.put("internal.log_retention_entries", "0");
+        settings.put("internal.log_segment_bytes", "1048576");
     }
 
     private static boolean hasSnapshot(List<Map<String, String>> settings, int member) {

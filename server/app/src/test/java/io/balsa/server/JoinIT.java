@@ -71,7 +71,7 @@ class JoinIT {
         b.putAll(Map.of("node.name", "b", "node.data_dir", members.directory().toString()));
         var a = new HashMap<>(shared);
         a.put("node.name", "a");
-        a.put("cluster.strict_reconfig_check", "false");
+        a.put("internal.strict_reconfig_check", "false");
         var starting = new FutureTask<>(() -> start(at.get(1), b));
         Thread.ofPlatform().start(starting);
         var first = start(at.get(0), a);

@@ -87,14 +87,14 @@ class LargeResponsesIT {
         try (var first = members.start(settings)) {
             fill(members.channel(first));
         }
-        settings.put("limits.response_timeout_ms", "200");
+        settings.put("internal.response_timeout_ms", "200");
         var channel = members.channel(members.start(settings));
 
         TestMembers.await(() -> {
             var status = rangeWithAPause(channel).join();
             return status.getCode() == Status.Code.UNAVAILABLE
                     && requireNonNull(status.getDescription())
-                            .contains("limits.response_timeout_ms");
+                            .contains("internal.response_timeout_ms");
         });
     }
 

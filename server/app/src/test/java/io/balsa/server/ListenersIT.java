@@ -37,8 +37,8 @@ class ListenersIT {
         var server =
                 members.alone(
                         Map.of(
-                                "http.http_only_urls", "unix://" + http,
-                                "metrics.listen_urls", "unix://" + metrics));
+                                "internal.http_only_urls", "unix://" + http,
+                                "metrics.listen_addr", "unix://" + metrics));
 
         var grpc = MaintenanceGrpc.newBlockingStub(members.channel(server));
         assertThat(grpc.status(StatusRequest.getDefaultInstance()).getLeader()).isPositive();
@@ -57,7 +57,7 @@ class ListenersIT {
         var directory = members.directory();
         var live = directory.resolve("live");
         var data = Files.writeString(directory.resolve("data"), "data");
-        var urls = Map.of("http.listen_urls", "unix://%s,unix://%s".formatted(live, data));
+        var urls = Map.of("http.listen_addr", "unix://%s,unix://%s".formatted(live, data));
         try (var other = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             other.bind(UnixDomainSocketAddress.of(live));
 

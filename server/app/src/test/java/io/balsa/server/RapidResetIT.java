@@ -58,7 +58,7 @@ class RapidResetIT {
     @Test
     void aClientMayResetAnyNumberOfStreamsThatHaveGotAResponse() throws Exception {
         var settings = new HashMap<>(TestMembers.settings(members.directory()));
-        settings.put("limits.calls_per_connection_max", "10");
+        settings.put("internal.calls_per_connection_max", "10");
         var server = members.start(settings);
         TestMembers.awaitLeader(server);
         try (var socket =

@@ -230,7 +230,7 @@ class ServerIT {
                         Map.of(
                                 "node.data_dir",
                                 directory.toString(),
-                                "raft.log_segment_bytes",
+                                "internal.log_segment_bytes",
                                 Integer.toString(segmentBytes),
                                 "backup.url",
                                 backups.toString(),

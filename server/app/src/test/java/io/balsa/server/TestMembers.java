@@ -57,8 +57,8 @@ public final class TestMembers implements AfterEachCallback {
     /// The settings of a single member on any free ports.
     public static Map<String, String> settings(Path directory) {
         return Map.of(
-                "raft.check_contracts", "true",
-                "raft.log_segment_bytes", "" + SEGMENT_BYTES,
+                "internal.check_contracts", "true",
+                "internal.log_segment_bytes", "" + SEGMENT_BYTES,
                 "node.listen_addr", "127.0.0.1:0",
                 "node.data_dir", directory.toString(),
                 "http.listen_addr", "127.0.0.1:0",

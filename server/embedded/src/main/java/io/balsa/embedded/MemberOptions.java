@@ -38,8 +38,8 @@ public final class MemberOptions {
                 .with("node.listen_addr", ANY_PORT);
     }
 
-    /// One member of a cluster of several, each in its own process. The cluster is available once a
-    /// majority is running.
+    /// One member of a cluster of several, each in its own process. A new cluster is available once
+    /// all have started, and from then on while a majority is running.
     ///
     /// @param directory the data directory; created if it does not exist
     /// @param id this member's id
@@ -70,7 +70,7 @@ public final class MemberOptions {
                 ANY_PORT,
                 "cluster.bootstrap",
                 "true",
-                "raft.log_segment_bytes",
+                "internal.log_segment_bytes",
                 LOG_SEGMENT_BYTES);
     }
 

@@ -41,7 +41,8 @@ class EmbeddedMemberIT {
     }
 
     private EmbeddedMember start(MemberOptions options) throws Exception {
-        var member = EmbeddedMember.start(options.with("raft.log_segment_bytes", SMALL_SEGMENTS));
+        var member =
+                EmbeddedMember.start(options.with("internal.log_segment_bytes", SMALL_SEGMENTS));
         members.add(member);
         return member;
     }

@@ -39,7 +39,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /// Runs one [Plan]: real members and clients under faults, then without faults until every client
 /// is served, then the final checks. The same plan always gives exactly the same run.
 public final class ServerSimulation {
-    /// Within what `raft.clock_drift_max` allows by default.
+    /// Within what `internal.clock_drift_max` allows by default.
     private static final double CLOCK_DRIFT = 0.004;
 
     /// How many members may join in one run.

@@ -76,7 +76,7 @@ public class TestCluster implements AfterEachCallback {
             settings.put("node.listen_addr", "127.0.0.1:" + ports.get(self - 1));
             settings.put("node.data_dir", directory().toString());
             settings.put("http.listen_addr", "127.0.0.1:0");
-            settings.put("raft.check_contracts", "true");
+            settings.put("internal.check_contracts", "true");
             settings.put("raft.heartbeat_interval_ms", "100");
             // Long enough for a leader to survive a stall on a busy machine.
             settings.put("raft.election_timeout_ms", "2000");
@@ -90,7 +90,7 @@ public class TestCluster implements AfterEachCallback {
     }
 
     private Server start(Map<String, String> settings) throws Exception {
-        settings.putIfAbsent("raft.log_segment_bytes", "" + SEGMENT_BYTES);
+        settings.putIfAbsent("internal.log_segment_bytes", "" + SEGMENT_BYTES);
         return keep(Server.start(ConfigReader.withoutFile(settings)));
     }
 

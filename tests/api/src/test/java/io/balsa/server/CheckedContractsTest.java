@@ -54,7 +54,7 @@ class CheckedContractsTest {
     }
 
     private Node<LazyResult> startOnALogThatChanges(boolean isChecked) throws IOException {
-        var checks = Map.of("raft.check_contracts", Boolean.toString(isChecked));
+        var checks = Map.of("internal.check_contracts", Boolean.toString(isChecked));
         var member = members.add(VirtualMembers.settings(1, 1, checks));
         var process = member.host().boot().control();
         try (var before = member.openStores()) {

@@ -261,7 +261,8 @@ class ClientWatchTest {
     @Test
     void aRejectedWatchMissesNothingAndStartsWhenThereIsCapacity() {
         var keys =
-                client(members.alone(Map.of("limits.watches_per_connection_max", "1"))).asyncKeys();
+                client(members.alone(Map.of("internal.watches_per_connection_max", "1")))
+                        .asyncKeys();
         var revision = put(keys, "a", "1");
         var other = keys.watch(B, _ -> {});
         members.advance(SECOND);
@@ -279,7 +280,8 @@ class ClientWatchTest {
     @Test
     void aWatchThatIsRejectedUntilItsTimeoutFails() {
         var keys =
-                client(members.alone(Map.of("limits.watches_per_connection_max", "1"))).asyncKeys();
+                client(members.alone(Map.of("internal.watches_per_connection_max", "1")))
+                        .asyncKeys();
         var accepted = keys.watch(B, seen);
 
         assertThat(reason(keys.watch(A, seen))).isEqualTo(FailureReason.OVERLOADED);

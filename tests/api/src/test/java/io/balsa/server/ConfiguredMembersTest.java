@@ -74,7 +74,7 @@ class ConfiguredMembersTest {
         var settings = VirtualMembers.settingsOfThree(Map.of());
         for (var i = 0; i < priorities.length; i++) {
             settings.get(i).put("raft.priority", priorities[i]);
-            settings.get(i).put("raft.transfer_on_shutdown", "false");
+            settings.get(i).put("internal.transfer_on_shutdown", "false");
         }
         var servers = new ArrayList<>(members.startAll(settings));
         var first = servers.getFirst();

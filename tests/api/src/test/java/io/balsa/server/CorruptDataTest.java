@@ -89,7 +89,7 @@ class CorruptDataTest {
                         Map.of(
                                 "snapshot.entries_max",
                                 "50",
-                                "raft.log_retention_entries",
+                                "internal.log_retention_entries",
                                 retainedEntries));
         var leader = members.leader(servers);
         var follower = members.followers(servers).getFirst();

@@ -43,7 +43,7 @@ class ForcedClusterTest {
                         Map.of(
                                 "snapshot.entries_max",
                                 entriesPerSnapshot,
-                                "raft.log_retention_entries",
+                                "internal.log_retention_entries",
                                 "1"));
         var last = members.followers(old).getFirst();
         for (var i = 0; i < KEYS; i++) {

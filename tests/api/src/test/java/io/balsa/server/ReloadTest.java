@@ -101,7 +101,7 @@ class ReloadTest {
         reload(
                 server,
                 Map.of(
-                        "limits.value_bytes_max", "100",
+                        "internal.value_bytes_max", "100",
                         "limits.txn_keys_max", "2"));
 
         assertThatThrownBy(() -> client.put("key", VALUE)).hasMessageContaining("too large");

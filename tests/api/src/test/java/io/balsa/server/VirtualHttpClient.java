@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 
+import io.balsa.server.config.Settings;
 import io.balsa.server.net.http.HttpConnection;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpMethod;
@@ -57,7 +58,8 @@ public final class VirtualHttpClient {
         member.measureWith(() -> {
             metrics.put(
                     member,
-                    new ServerMetrics(member.id(), member.config().metrics().isExtensive()));
+                    new ServerMetrics(
+                            member.id(), member.config().get(Settings.EXTENSIVE_METRICS)));
             return metrics.get(member);
         });
     }

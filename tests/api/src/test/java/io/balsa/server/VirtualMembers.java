@@ -123,7 +123,7 @@ public final class VirtualMembers implements AfterEachCallback {
     /// The mutable settings of one member of a cluster of `size`.
     public static Map<String, String> settings(long id, int size, Map<String, String> more) {
         var settings = SimulatedCluster.settings(id, size);
-        settings.put("raft.check_contracts", "true");
+        settings.put("internal.check_contracts", "true");
         settings.putAll(more);
         return settings;
     }

@@ -37,9 +37,9 @@ class RecoveryIT {
         cluster.start(
                 size,
                 member ->
-                        member.set("storage.file_bytes", 100_000)
+                        member.set("internal.file_bytes", 100_000)
                                 .set("snapshot.entries_max", 50)
-                                .set("raft.log_retention_entries", 10));
+                                .set("internal.log_retention_entries", 10));
         put(0, KEYS);
         for (var member : cluster.members()) {
             cluster.awaitValue(member, "key" + (KEYS - 1), value(KEYS - 1));

@@ -9,14 +9,29 @@ public final class ConfigException extends Exception {
     private static final long serialVersionUID = 1;
 
     @SuppressWarnings("serial") // List.copyOf returns a serializable list.
-    private final List<ConfigProblem> problems;
+    private final List<Problem> problems;
 
-    ConfigException(List<ConfigProblem> problems) {
-        super(problems.stream().map(ConfigProblem::toString).collect(joining("\n")));
+    /// One error.
+    ///
+    /// @param place the file and line, environment variable or option
+    /// @param message what is wrong, and how to fix it
+    public record Problem(String place, String message) {
+        @Override
+        public String toString() {
+            return place + ": " + message;
+        }
+    }
+
+    ConfigException(List<Problem> problems) {
+        super(problems.stream().map(Problem::toString).collect(joining("\n")));
         this.problems = List.copyOf(problems);
     }
 
-    public List<ConfigProblem> problems() {
+    ConfigException(String place, String message) {
+        this(List.of(new Problem(place, message)));
+    }
+
+    public List<Problem> problems() {
         return problems;
     }
 }

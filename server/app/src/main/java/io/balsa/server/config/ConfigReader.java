@@ -1,249 +1,288 @@
 package io.balsa.server.config;
 
-import io.balsa.kv.store.model.MemberAttributes;
+import static io.balsa.server.config.Settings.AUTOPILOT;
+import static io.balsa.server.config.Settings.BOOTSTRAP;
+import static io.balsa.server.config.Settings.CLIENT_LISTEN;
+import static io.balsa.server.config.Settings.CLIENT_PORT;
+import static io.balsa.server.config.Settings.CLUSTER_ID;
+import static io.balsa.server.config.Settings.CLUSTER_NAME;
+import static io.balsa.server.config.Settings.CONNECTIONS_MAX;
+import static io.balsa.server.config.Settings.DATA_DIR;
+import static io.balsa.server.config.Settings.DISCOVERY_SRV;
+import static io.balsa.server.config.Settings.DISCOVERY_SRV_NAME;
+import static io.balsa.server.config.Settings.ELECTION_TIMEOUT;
+import static io.balsa.server.config.Settings.ELECTION_TIMEOUT_MAX;
+import static io.balsa.server.config.Settings.EXPECTED_VOTERS;
+import static io.balsa.server.config.Settings.HEARTBEAT;
+import static io.balsa.server.config.Settings.HTTP_ENABLED;
+import static io.balsa.server.config.Settings.INITIAL_MEMBERS;
+import static io.balsa.server.config.Settings.JOIN;
+import static io.balsa.server.config.Settings.JOIN_ADDRESSES;
+import static io.balsa.server.config.Settings.NAME;
+import static io.balsa.server.config.Settings.NODE_ID;
+import static io.balsa.server.config.Settings.PEERS;
+import static io.balsa.server.config.Settings.PEER_ADVERTISE;
+import static io.balsa.server.config.Settings.PEER_LISTEN;
+import static io.balsa.server.config.Settings.REMOVE_DEAD_AFTER;
+import static io.balsa.server.config.Settings.RESTORE_FROM;
+
 import io.balsa.raft.model.MemberId;
-import io.balsa.server.config.ServerConfig.Http;
-import io.balsa.server.config.ServerConfig.Metrics;
+import io.balsa.server.config.ServerConfig.Cluster;
+import io.balsa.server.config.ServerConfig.Discovery;
 import io.balsa.server.config.ServerConfig.Node;
-import io.balsa.server.config.Settings.Bounds;
-import io.balsa.server.console.ConsoleMode;
+import io.balsa.server.config.ServerConfig.Peer;
+import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.membership.PeerUrls;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
+import java.util.Objects;
 
-/// Creates a [ServerConfig] from a TOML file and its [Overrides].
+/// Creates a [ServerConfig] from a TOML file and its [Overrides]: derives the defaults that depend
+/// on other settings, and checks the settings against each other.
 public final class ConfigReader {
-    private static final int PORT_MAX = 65_535;
+    private static final String SOURCES =
+            "cluster.initial_members, cluster.discovery_srv and cluster.join_addrs";
 
-    /// A web origin, as browsers send it.
-    private static final Pattern ORIGIN = Pattern.compile("\\*|https?://[^/,\\s]+");
+    private final Values values;
 
-    private static final Pattern HOST = Pattern.compile("\\*|(\\*\\.)?[a-z0-9_.-]+");
-
-    private static final Address PEER_PORT = new Address("127.0.0.1", 2380);
-    private static final Address CLIENT_PORT = new Address("127.0.0.1", 2379);
-
-    private final Settings settings;
-    private final ListenerConfigReader listeners;
-
-    private ConfigReader(Settings settings) {
-        this.settings = settings;
-        this.listeners = new ListenerConfigReader(settings);
-    }
-
-    /// A configuration, and the source of each of its values.
-    ///
-    /// @param settings all keys that exist
-    public record Reading(ServerConfig config, List<EffectiveSetting> settings) {
-        public Reading {
-            settings = List.copyOf(settings);
-        }
+    private ConfigReader(TomlFile file, Overrides overrides) {
+        values = new Values(file, overrides);
     }
 
     /// Reads `file`, or uses the defaults if it is null.
     ///
     /// @throws ConfigException listing all errors
-    public static Reading read(@Nullable Path file, Overrides overrides) throws ConfigException {
-        if (file == null) {
-            return new ConfigReader(new Settings(TomlFile.NONE, overrides)).reading();
-        }
-        String text;
-        try {
-            text = Files.readString(file);
-        } catch (CharacterCodingException _) {
-            var why = "not a TOML file: invalid UTF-8";
-            throw new ConfigException(List.of(new ConfigProblem(file.toString(), why)));
-        } catch (NoSuchFileException _) {
-            var why =
-                    "does not exist; create it with 'balsa config example', or"
-                            + " specify another file";
-            throw new ConfigException(List.of(new ConfigProblem(file.toString(), why)));
-        } catch (AccessDeniedException _) {
-            var why = "permission denied; make it readable by the user that runs this process";
-            throw new ConfigException(List.of(new ConfigProblem(file.toString(), why)));
-        } catch (IOException unreadable) {
-            var why =
-                    "cannot be read (%s); specify another file".formatted(unreadable.getMessage());
-            throw new ConfigException(List.of(new ConfigProblem(file.toString(), why)));
-        }
-        return read(file.toString(), text, overrides);
+    public static ServerConfig read(@Nullable Path file, Overrides overrides)
+            throws ConfigException {
+        return new ConfigReader(file == null ? TomlFile.NONE : TomlFile.read(file), overrides)
+                .read();
     }
 
     /// Reads `text`.
     ///
     /// @param name its name in messages
-    public static Reading read(String name, String text, Overrides overrides)
+    public static ServerConfig read(String name, String text, Overrides overrides)
             throws ConfigException {
-        return new ConfigReader(new Settings(TomlFile.parse(name, text), overrides)).reading();
+        return new ConfigReader(TomlFile.parse(name, text), overrides).read();
     }
 
-    /// Reads `text`, with overrides by key.
-    public static ServerConfig parse(String name, String text, Map<String, String> overrides)
-            throws ConfigException {
-        return read(name, text, Overrides.of(overrides)).config;
-    }
-
-    /// The defaults, with `overrides`.
+    /// The defaults, with overrides by key.
     public static ServerConfig withoutFile(Map<String, String> overrides) throws ConfigException {
-        return read(null, Overrides.of(overrides)).config;
+        return read(null, Overrides.of(overrides));
     }
 
-    private Reading reading() throws ConfigException {
-        var identity = new IdentityConfigReader(settings);
-        var advertised = identity.advertised();
-        var node = node(advertised);
-        var http = http(node);
-        var console = settings.choice("console.mode", ConsoleMode.ON);
-        var raft = new RaftConfigReader(settings).raft();
-        var cluster = identity.cluster(node);
-        var autopilot = AutopilotConfigReader.read(settings, cluster.discovery() != null);
-        var snapshots = new SnapshotConfigReader(settings);
-        var storage = new StorageConfigReader(settings).storage();
-        var metrics =
-                new Metrics(
-                        settings.flag("metrics.enabled", true),
-                        settings.flag("metrics.extensive", false));
-        var security = new SecurityConfigReader(settings).security(node.dataDirectory());
-        var config =
-                new ServerConfig(
-                        node,
-                        advertised,
-                        http,
-                        listeners.listeners(node, http, security, metrics.enabled()),
-                        console,
-                        raft,
-                        cluster,
-                        autopilot,
-                        snapshots.snapshots(),
-                        new HistoryConfigReader(settings).retention(),
-                        new BackupConfigReader(settings).backup(),
-                        new BackupConfigReader(settings).restore(cluster.discovery()),
-                        new LimitConfigReader(settings).limits(security.clients() != null),
-                        new LoggingConfigReader(settings).logging(),
-                        metrics,
-                        security,
-                        new TracingConfigReader(settings).tracing(),
-                        storage);
-        return new Reading(config, settings.finish());
-    }
-
-    private Node node(MemberAttributes attributes) {
-        var idBounds = new Bounds(1, Long.MAX_VALUE, "node_id must be greater than 0");
-        var id = settings.number("node.node_id", 1, idBounds);
-        var simple = settings.address("node.listen_addr", PEER_PORT, "listen_addr cannot be empty");
-        var listen = listeners.peerAddress(simple);
-        var urls = attributes.peerUrls();
-        var usual = urls.isEmpty() ? listen : new PeerUrls(urls).address();
-        var advertised =
-                settings.address("node.advertise_addr", usual, "advertise_addr cannot be empty");
-        var name = attributes.name().isEmpty() ? "node_" + id : attributes.name();
-        return new Node(MemberId.of(id), listen, advertised, dataDirectory(name));
-    }
-
-    private Path dataDirectory(String name) {
-        var key = "node.data_dir";
-        var defaults = "./data/" + name;
-        var directory = settings.text(key, defaults);
-        if (directory.isBlank()) {
-            settings.addError(key, "data_dir cannot be empty");
-            return Path.of(defaults);
+    private ServerConfig read() throws ConfigException {
+        var node = node();
+        applyClientPort();
+        checkTiming();
+        var cluster = cluster(node);
+        var security = new SecurityReader(values).read(node.dataDirectory());
+        var listeners = Listener.all(values, security);
+        values.derive(AUTOPILOT, cluster.discovery() != null);
+        values.derive(
+                CONNECTIONS_MAX,
+                (long) ClientPortLimits.affordableConnections(security.clients() != null));
+        var config = new ServerConfig(values, node, cluster, listeners, security);
+        if (node.listen().port() != 0 && node.listen().equals(config.clientListen())) {
+            values.reject(
+                    CLIENT_LISTEN,
+                    "http.listen_addr must differ from node.listen_addr: clients and peers"
+                            + " use"
+                            + " separate ports");
         }
+        if (values.get(REMOVE_DEAD_AFTER).isPositive() && !values.get(AUTOPILOT)) {
+            values.reject(
+                    REMOVE_DEAD_AFTER, REMOVE_DEAD_AFTER + " requires autopilot.enabled = true");
+        }
+        if (config.restore() != null && values.get(JOIN_ADDRESSES).isEmpty()) {
+            values.reject(
+                    RESTORE_FROM,
+                    "restore.from requires --join and --expect, by which a member without"
+                            + " data"
+                            + " finds out whether its cluster still exists. A single member lists"
+                            + " its own address, and expects 1");
+        }
+        values.throwProblems();
+        return config;
+    }
+
+    private Node node() {
+        var id = values.get(NODE_ID);
+        var name = values.get(NAME);
+        values.derive(DATA_DIR, "./data/" + (name.isEmpty() ? "node_" + id : name));
+        var listen = new Address("127.0.0.1", 0);
         try {
-            return Path.of(directory);
-        } catch (InvalidPathException invalid) {
-            settings.addError(key, "data_dir is not a valid path: " + invalid.getMessage());
-            return Path.of(defaults);
+            listen = values.get(PEER_LISTEN).stream().map(ListenUrl::address).toList().getFirst();
+        } catch (IllegalArgumentException _) {
+            values.reject(
+                    PEER_LISTEN,
+                    "node.listen_addr: peers know each other as host:port, so a Unix"
+                            + " socket"
+                            + " needs such a name, as in unix://localhost:2380");
         }
-    }
-
-    private Http http(Node node) {
-        var enabled = settings.flag("http.enabled", true);
-        var listen = listeners.clientAddress(clientAddress(enabled));
-        if (listen.port() != 0 && listen.equals(node.listen())) {
-            settings.addError(
-                    "http.listen_addr",
-                    "http.listen_addr must differ from node.listen_addr: clients and"
-                            + " peers use separate ports");
+        values.derive(PEER_ADVERTISE, listen.toString());
+        var advertised = listen;
+        try {
+            var urls = values.get(PEER_ADVERTISE).stream().map(url -> url.orElse(false).toString());
+            advertised = new PeerUrls(urls.toList()).address();
+        } catch (IllegalArgumentException invalid) {
+            values.reject(PEER_ADVERTISE, PEER_ADVERTISE + ": " + invalid.getMessage());
         }
-        return new Http(
-                enabled,
-                listen,
-                corsOrigins(),
-                allowedHosts(),
-                settings.flag("http.health_details", true),
-                settings.flag("http.monitoring_only", false));
-    }
-
-    private Set<String> allowedHosts() {
-        var key = "http.allowed_hosts";
-        var hosts = new TreeSet<String>();
-        for (var given : settings.text(key, "").split(",", -1)) {
-            var host = given.strip().toLowerCase(Locale.ROOT);
-            if (HOST.matcher(host).matches()) {
-                hosts.add(host);
-            } else if (!host.isEmpty()) {
-                settings.addError(
-                        key,
-                        ("%s must list host names without a port, such as etcd.example.com"
-                                        + " or *.example.com, or *, not \"%s\"")
-                                .formatted(key, host));
-            }
-        }
-        return hosts;
-    }
-
-    private Set<String> corsOrigins() {
-        var key = "http.cors_origins";
-        var origins = new TreeSet<String>();
-        for (var origin : settings.text(key, "").split(",", -1)) {
-            if (ORIGIN.matcher(origin.strip()).matches()) {
-                origins.add(origin.strip());
-            } else if (!origin.isBlank()) {
-                settings.addError(
-                        key,
-                        "%s must list origins such as https://example.com, or *, not \"%s\""
-                                .formatted(key, origin.strip()));
-            }
-        }
-        return origins;
+        return new Node(MemberId.of(id), listen, advertised, values.get(DATA_DIR));
     }
 
     /// Two keys set the port. The source with the higher precedence wins.
-    private Address clientAddress(boolean enabled) {
-        var zero = "HTTP port cannot be 0 when HTTP is enabled";
-        var bounds = new Bounds(enabled ? 1 : 0, PORT_MAX, zero);
-        var port = (int) settings.number("http.port", CLIENT_PORT.port(), bounds);
-        var listen =
-                settings.address(
-                        "http.listen_addr",
-                        CLIENT_PORT.withPort(port),
-                        "http.listen_addr cannot be empty");
-        var closer = settings.layer("http.port").compareTo(settings.layer("http.listen_addr"));
-        if (closer == 0 && settings.has("http.port") && listen.port() != port) {
-            settings.addError(
-                    "http.port",
-                    "http.port is %d, but http.listen_addr is %s: set only one of them"
-                            .formatted(port, listen));
+    private void applyClientPort() {
+        var port = values.find(CLIENT_PORT);
+        var precedence = values.source(CLIENT_PORT).compareTo(values.source(CLIENT_LISTEN));
+        if (port == null) {
+            return;
         }
-        var address = closer > 0 ? listen.withPort(port) : listen;
-        var decisive = closer > 0 ? "http.port" : "http.listen_addr";
-        settings.recordValue("http.port", Integer.toString(address.port()), decisive);
-        settings.recordValue("http.listen_addr", "\"%s\"".formatted(address), decisive);
-        return address;
+        var urls = values.get(CLIENT_LISTEN);
+        var changed = urls.stream().map(url -> url.withPort(port)).toList();
+        if (port == 0 && values.get(HTTP_ENABLED)) {
+            values.reject(CLIENT_PORT, "HTTP port cannot be 0 when HTTP is enabled");
+        } else if (precedence == 0 && !changed.equals(urls)) {
+            values.reject(
+                    CLIENT_PORT,
+                    "http.port is %d, but http.listen_addr is %s: set only one of them"
+                            .formatted(port, ListenUrl.join(urls)));
+        } else if (precedence > 0) {
+            values.replace(CLIENT_LISTEN, ListenUrl.join(changed), CLIENT_PORT);
+        }
+    }
+
+    private void checkTiming() {
+        var election = values.get(ELECTION_TIMEOUT);
+        values.derive(ELECTION_TIMEOUT_MAX, 2 * election.toMillis());
+        if (values.get(HEARTBEAT).compareTo(election) >= 0) {
+            var isCloser = values.source(HEARTBEAT).compareTo(values.source(ELECTION_TIMEOUT)) >= 0;
+            values.reject(
+                    isCloser ? HEARTBEAT : ELECTION_TIMEOUT,
+                    "heartbeat_interval_ms must be less than election_timeout_ms");
+        } else if (values.get(ELECTION_TIMEOUT_MAX).compareTo(election) <= 0) {
+            values.reject(
+                    ELECTION_TIMEOUT_MAX,
+                    "election_timeout_ms must be less than election_timeout_max_ms:"
+                            + " without"
+                            + " randomized timeouts, elections end in split votes");
+        }
+    }
+
+    // ---- How the member finds its cluster ----
+
+    private Cluster cluster(Node node) {
+        var bootstraps = values.get(BOOTSTRAP);
+        var joins = values.get(JOIN);
+        var peers = values.get(PEERS);
+        var id = values.find(CLUSTER_ID);
+        var discovery = discovery(node.advertised());
+        checkPeers(node, peers);
+        var hasIds = values.has(NODE_ID) || !peers.isEmpty();
+        var hasSource = discovery.sources() > 0;
+        if (hasSource && (hasIds || bootstraps || id != null)) {
+            values.reject(
+                    NODE_ID,
+                    SOURCES
+                            + " determine the ids and who bootstraps: remove"
+                            + " node.node_id,"
+                            + " cluster.peers, cluster.id and cluster.bootstrap");
+        } else if (joins && bootstraps) {
+            values.reject(
+                    JOIN,
+                    "cluster.join and cluster.bootstrap are mutually exclusive: a member"
+                            + " either"
+                            + " bootstraps a cluster or joins one");
+        } else if (joins && peers.isEmpty() && !hasSource) {
+            values.reject(
+                    JOIN,
+                    "cluster.join requires members of the cluster: list them"
+                            + " under"
+                            + " [[cluster.peers]], or use --join instead");
+        } else if (id != null && !joins) {
+            values.reject(
+                    CLUSTER_ID, "cluster.id applies only to a joining member: set cluster.join");
+        }
+        var isAssigned = hasSource || (values.has(NAME) && !hasIds);
+        return new Cluster(
+                values.get(CLUSTER_NAME),
+                bootstraps,
+                joins,
+                peers,
+                id,
+                isAssigned ? discovery : null);
+    }
+
+    private Discovery discovery(Address own) {
+        var addresses = values.get(JOIN_ADDRESSES);
+        var discovery =
+                new Discovery(
+                        values.get(INITIAL_MEMBERS),
+                        values.get(DISCOVERY_SRV),
+                        values.get(DISCOVERY_SRV_NAME),
+                        addresses,
+                        Objects.requireNonNullElse(values.find(EXPECTED_VOTERS), 0));
+        if (discovery.sources() > 1) {
+            values.reject(DISCOVERY_SRV, "set only one of " + SOURCES);
+        }
+        if (!discovery.initialMembers().isEmpty() && !values.has(NAME)) {
+            values.reject(INITIAL_MEMBERS, "cluster.initial_members requires node.name");
+        }
+        var isLocal = own.isLoopback() && addresses.stream().noneMatch(Address::isLoopback);
+        if (!addresses.isEmpty() && (own.port() == 0 || own.isWildcard() || isLocal)) {
+            values.reject(
+                    JOIN_ADDRESSES,
+                    ("the other members could not connect to this one at %s:"
+                                    + " set"
+                                    + " node.listen_addr or node.advertise_addr")
+                            .formatted(own));
+        }
+        return discovery;
+    }
+
+    private void checkPeers(Node self, List<Peer> peers) {
+        var joins = values.get(JOIN);
+        var ids = new HashSet<MemberId>();
+        var addresses = new HashSet<Address>();
+        for (var at = 0; at < peers.size(); at++) {
+            var peer = peers.get(at);
+            if (peer.id().equals(self.id())) {
+                values.reject(PEERS, at, "cluster.peers must not include current node_id");
+            }
+            // A joining member may take over the address of an initial member.
+            if (!joins && List.of(self.listen(), self.advertised()).contains(peer.address())) {
+                values.reject(PEERS, at, "cluster.peers must not reuse current node listen_addr");
+            }
+            if (!ids.add(peer.id())) {
+                values.reject(PEERS, at, "cluster.peers contains duplicate node_id: " + peer.id());
+            }
+            if (!addresses.add(peer.address())) {
+                values.reject(
+                        PEERS, at, "cluster.peers contains duplicate addr: " + peer.address());
+            }
+        }
+        // With join addresses, the initial members are not listed.
+        var expected = values.get(JOIN_ADDRESSES).isEmpty() ? values.find(EXPECTED_VOTERS) : null;
+        var actual = joins ? peers.size() : peers.size() + 1;
+        if (expected != null && expected != actual) {
+            values.reject(
+                    EXPECTED_VOTERS,
+                    "cluster.expected_voters mismatch: expected=%d, actual=%d (%s)"
+                            .formatted(expected, actual, joins ? "peers" : "self + peers"));
+        }
+        // The member's address is part of the cluster id.
+        var own = self.advertised();
+        if (!peers.isEmpty() && (own.port() == 0 || own.isWildcard())) {
+            values.reject(
+                    PEER_ADVERTISE,
+                    "node.advertise_addr must be an address that peers can connect to: %s is not"
+                            .formatted(own));
+        }
     }
 }

@@ -2,8 +2,10 @@ package io.balsa.server.config;
 
 import io.balsa.server.service.membership.Address;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// A URL to listen on, in one of etcd's forms: `http://10.0.0.1:2379`, `https://[::1]:2379`,
 /// `unix:///run/balsa.sock`, or `unixs://localhost:2379`, which is a file of that name in the
@@ -20,7 +22,10 @@ public record ListenUrl(Scheme scheme, String location) {
         HTTP,
         HTTPS,
         UNIX,
-        UNIXS;
+        UNIXS,
+
+        /// A plain `host:port` in a setting, which has TLS if the port has a certificate.
+        NONE;
 
         @Override
         public String toString() {
@@ -45,6 +50,31 @@ public record ListenUrl(Scheme scheme, String location) {
         }
     }
 
+    /// An item of a setting: a URL, or `host:port`.
+    static ListenUrl ofLiteral(Object literal) {
+        if (literal instanceof ListenUrl url) {
+            return url;
+        }
+        var text = SettingType.TEXT.parser().apply(literal);
+        return text.contains("/") || URL.matcher(text).matches()
+                ? parse(text)
+                : new ListenUrl(Scheme.NONE, Address.parse(text).toString());
+    }
+
+    static boolean isValid(String text) {
+        try {
+            var _ = parse(text);
+            return true;
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+
+    /// The URLs, separated by commas.
+    public static String join(List<ListenUrl> urls) {
+        return urls.stream().map(ListenUrl::toString).collect(Collectors.joining(","));
+    }
+
     private static IllegalArgumentException invalid(String text) {
         return new IllegalArgumentException(
                 ("invalid URL \"%s\": expected http://host:port, https://host:port, unix://path or"
@@ -55,6 +85,15 @@ public record ListenUrl(Scheme scheme, String location) {
     /// The URL of a TCP port.
     public static ListenUrl of(Address address, boolean isTls) {
         return new ListenUrl(isTls ? Scheme.HTTPS : Scheme.HTTP, address.toString());
+    }
+
+    /// This URL, with a scheme if it has none.
+    ListenUrl orElse(boolean isTls) {
+        return scheme == Scheme.NONE ? of(address(), isTls) : this;
+    }
+
+    ListenUrl withPort(int port) {
+        return isUnix() ? this : new ListenUrl(scheme, address().withPort(port).toString());
     }
 
     public boolean isTls() {
@@ -95,6 +134,6 @@ public record ListenUrl(Scheme scheme, String location) {
 
     @Override
     public String toString() {
-        return scheme + "://" + location;
+        return scheme == Scheme.NONE ? location : scheme + "://" + location;
     }
 }

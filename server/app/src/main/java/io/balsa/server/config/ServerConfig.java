@@ -1,16 +1,23 @@
 package io.balsa.server.config;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.KvLimits;
 import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.kv.store.model.Quota;
+import io.balsa.kv.store.model.WorkLimits;
+import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.MergePolicy;
 import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.SnapshotOptions;
+import io.balsa.raft.node.SnapshotPolicy;
+import io.balsa.raft.node.SnapshotTransferLimits;
 import io.balsa.raft.transport.SharedSecret;
-import io.balsa.server.console.ConsoleMode;
+import io.balsa.raft.transport.TransportTiming;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.process.TokenFile;
 import io.balsa.server.service.auth.RootPassword;
@@ -20,9 +27,11 @@ import io.balsa.server.service.backup.BackupLocation;
 import io.balsa.server.service.backup.BackupSettings;
 import io.balsa.server.service.backup.archive.RestoreTarget;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
+import io.balsa.server.service.member.MemberSettings;
 import io.balsa.server.service.membership.Address;
+import io.balsa.server.service.memory.HeapPart;
+import io.balsa.server.service.store.LargestEntry;
 import io.balsa.server.service.watch.WatchLimits;
-import io.balsa.server.telemetry.tracing.TracingOptions;
 import io.balsa.tls.TlsFiles;
 
 import org.jspecify.annotations.Nullable;
@@ -30,59 +39,70 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The validated configuration of a member.
+/// The validated configuration of a member. Immutable.
 ///
-/// @param advertised what the member tells the cluster about itself; empty parts have defaults
 /// @param listeners all sockets to listen on; at least one for peers, and one for clients
-/// @param backups the continuous backup; null for none
-/// @param restore what an empty member restores; null for nothing
 public record ServerConfig(
-        Node node,
-        MemberAttributes advertised,
-        Http http,
-        List<Listener> listeners,
-        ConsoleMode console,
-        Raft raft,
-        Cluster cluster,
-        AutopilotSettings autopilot,
-        SnapshotOptions snapshots,
-        Retention history,
-        @Nullable BackupSettings backups,
-        @Nullable Restore restore,
-        Limits limits,
-        Logging logging,
-        Metrics metrics,
-        Security security,
-        TracingOptions tracing,
-        Storage storage) {
+        Values values, Node node, Cluster cluster, List<Listener> listeners, Security security) {
+    /// The cached entries, and those in flight to each of two followers, take half of
+    /// [HeapPart#REPLICATION]. The other half is for commands that other members forward.
+    private static final int REPLICATION_QUEUES = 6;
 
-    /// The keys that take effect without a restart.
-    public static final Set<String> RELOADABLE =
-            Set.of(
-                    "logging.level",
-                    "logging.audit",
-                    "history.retention_secs",
-                    "history.retention_revisions",
-                    "backup.interval_secs",
-                    "backup.retention_secs",
-                    "limits.store_bytes_max",
-                    "limits.index_bytes_max",
-                    "limits.key_bytes_max",
-                    "limits.value_bytes_max",
-                    "limits.txn_operations_max",
-                    "limits.txn_keys_max",
-                    "limits.watches_per_connection_max",
-                    "limits.watch_progress_interval_ms",
-                    "limits.connections_max",
-                    "limits.calls_per_connection_max",
-                    "limits.http_head_bytes_max",
-                    "limits.handshake_timeout_ms",
-                    "limits.request_timeout_ms",
-                    "limits.keepalive_interval_ms",
-                    "limits.keepalive_timeout_ms");
+    /// Bounds how long a shutdown can take.
+    private static final Duration TRANSFER_MAX = Duration.ofSeconds(20);
+
+    /// The value of a setting that has a default.
+    public <T> T get(Setting<T> setting) {
+        return values.get(setting);
+    }
+
+    /// Null if it is not set, and has no default.
+    public <T> @Nullable T find(Setting<T> setting) {
+        return values.find(setting);
+    }
+
+    /// The value as an option would give it, in lower case.
+    public String text(Setting<?> setting) {
+        return values.effective(setting).value().replace("\"", "").toLowerCase(Locale.ROOT);
+    }
+
+    /// The value and the source of each setting.
+    public List<Values.Effective> effective() {
+        return values.effective();
+    }
+
+    /// A copy for a member whose id and cluster have been determined.
+    public ServerConfig with(Node identified, Cluster found) {
+        return new ServerConfig(values, identified, found, listeners, security);
+    }
+
+    // ---- Names and addresses ----
+
+    /// What the member tells the cluster about itself; empty parts have defaults.
+    public MemberAttributes advertised() {
+        var peerUrls =
+                get(Settings.PEER_ADVERTISE).stream()
+                        .filter(url -> url.scheme() != ListenUrl.Scheme.NONE)
+                        .map(ListenUrl::toString);
+        return new MemberAttributes(
+                get(Settings.NAME), get(Settings.CLIENT_ADVERTISE), peerUrls.toList());
+    }
+
+    /// The first TCP address for clients. Its port is 0 if there are only Unix sockets.
+    public Address clientListen() {
+        return tcpAddresses(get(Settings.CLIENT_LISTEN).stream())
+                .findFirst()
+                .orElse(new Address("127.0.0.1", 0));
+    }
+
+    private static Stream<Address> tcpAddresses(Stream<ListenUrl> urls) {
+        return urls.filter(url -> !url.isUnix()).map(ListenUrl::address);
+    }
 
     /// The URLs to listen on for `purpose`.
     public List<ListenUrl> listenUrls(Listener.Purpose purpose) {
@@ -112,37 +132,9 @@ public record ServerConfig(
                 .anyMatch(ListenUrl::isTls);
     }
 
-    /// Heartbeats and election timeouts.
-    public Timing timing() {
-        return raft.timing;
-    }
-
     /// The member's name.
     public String name() {
-        return advertised.name().isEmpty() ? "member-" + node.id : advertised.name();
-    }
-
-    /// A copy for a member whose id and cluster have been determined.
-    public ServerConfig with(Node identified, Cluster found) {
-        return new ServerConfig(
-                identified,
-                advertised,
-                http,
-                listeners,
-                console,
-                raft,
-                found,
-                autopilot,
-                snapshots,
-                history,
-                backups,
-                restore,
-                limits,
-                logging,
-                metrics,
-                security,
-                tracing,
-                storage);
+        return get(Settings.NAME).isEmpty() ? "member-" + node.id : get(Settings.NAME);
     }
 
     /// The advertised client address: that of the first advertised URL, or else the listen address
@@ -150,15 +142,182 @@ public record ServerConfig(
     ///
     /// @param port the bound port, which may be ephemeral
     public Address clientAddress(int port) {
-        for (var url : advertised.clientUrls()) {
-            var address = IdentityConfigReader.tcpAddress(url);
-            if (address != null && address.port() != 0 && !address.isWildcard()) {
-                return address;
-            }
-        }
-        var host = http.listen.isWildcard() ? node.advertised.host() : http.listen.host();
-        return new Address(host, port);
+        var host = clientListen().isWildcard() ? node.advertised.host() : clientListen().host();
+        return tcpAddresses(get(Settings.CLIENT_ADVERTISE).stream().map(ListenUrl::parse))
+                .filter(address -> address.port() != 0 && !address.isWildcard())
+                .findFirst()
+                .orElse(new Address(host, port));
     }
+
+    // ---- The options of the member's parts ----
+
+    public Timing timing() {
+        return new Timing(
+                nanos(Settings.HEARTBEAT),
+                nanos(Settings.ELECTION_TIMEOUT),
+                nanos(Settings.ELECTION_TIMEOUT_MAX));
+    }
+
+    /// The leader's flow control.
+    public Limits replicationLimits() {
+        var defaults = Limits.DEFAULT;
+        return new Limits(
+                get(Settings.MESSAGE_ENTRIES_MAX),
+                defaults.messageBytesMax(),
+                get(Settings.IN_FLIGHT_MESSAGES_MAX),
+                queueBytes(defaults.inFlightBytesMax()),
+                defaults.uncommittedEntriesMax(),
+                commandBytes(defaults.uncommittedBytesMax()));
+    }
+
+    public ProtocolOptions protocolOptions() {
+        return ProtocolOptions.DEFAULT
+                .withPriority(get(Settings.PRIORITY))
+                .withLeaseReads(
+                        get(Settings.LEASE_READS)
+                                ? get(Settings.CLOCK_DRIFT_MAX)
+                                : ProtocolOptions.NO_LEASE)
+                .withRetention(
+                        get(Settings.LOG_RETENTION_ENTRIES), get(Settings.LOG_RETENTION_BYTES))
+                .withPromotionDelayNanos(
+                        get(Settings.AUTOPILOT) ? nanos(Settings.STABILIZATION) : 0);
+    }
+
+    public NodeLimits nodeLimits() {
+        var defaults = NodeLimits.DEFAULT;
+        return new NodeLimits(
+                LargestEntry.bytes(Runtime.getRuntime().maxMemory()),
+                defaults.inboxRequestsMax(),
+                defaults.inboxRequestBytesMax(), // Their clients are charged for them.
+                defaults.inboxMessagesMax(),
+                commandBytes(defaults.inboxMessageBytesMax()),
+                get(Settings.READS_MAX),
+                queueBytes(defaults.entryCacheBytesMax()),
+                defaults.unappliedBytesMax(), // They are read from the log.
+                defaults.requestTimeoutNanos());
+    }
+
+    /// The size of a queue of log entries: the library's default, or less in a small heap. An empty
+    /// queue takes an entry of any size.
+    private static long queueBytes(long defaultBytes) {
+        return Math.min(heapBytes(HeapPart.REPLICATION) / REPLICATION_QUEUES, defaultBytes);
+    }
+
+    /// The size of a queue that rejects commands when it is full, those of all clients alike. The
+    /// commands are charged to their clients, on the members that they called, and this is more
+    /// than the ledgers of three such members admit.
+    private static long commandBytes(long defaultBytes) {
+        return Math.min(heapBytes(HeapPart.CLIENTS), defaultBytes);
+    }
+
+    private static long heapBytes(HeapPart part) {
+        return part.bytes(Runtime.getRuntime().maxMemory());
+    }
+
+    public SnapshotOptions snapshots() {
+        var period = nanos(Settings.SNAPSHOT_INTERVAL);
+        return new SnapshotOptions(
+                new SnapshotPolicy(
+                        get(Settings.SNAPSHOT_ENTRIES), get(Settings.SNAPSHOT_BYTES), period),
+                new MergePolicy(
+                        get(Settings.DELTAS_MAX), get(Settings.DELTA_MEBIBYTES_MAX) << 20, period),
+                SnapshotTransferLimits.DEFAULT
+                        .withChunkBytes(get(Settings.CHUNK_BYTES))
+                        .withChunkTimeout(get(Settings.CHUNK_TIMEOUT))
+                        .withBytesPerSecondMax(get(Settings.TRANSFER_RATE)));
+    }
+
+    public StoreOptions storeOptions() {
+        var usual = Math.min(StoreOptions.DEFAULT.cacheBytes(), heapBytes(HeapPart.CACHE));
+        return StoreOptions.DEFAULT
+                .withCacheBytes(requireNonNullElse(find(Settings.CACHE_BYTES), usual))
+                .withFileBytes(get(Settings.FILE_BYTES));
+    }
+
+    /// The limits of the client port, without those on the size of messages.
+    public ClientPortLimits portLimits() {
+        var defaults = ClientPortLimits.defaults();
+        var timeouts =
+                new ClientPortLimits.Timeouts(
+                        defaults.timeouts().handshakeTimeoutNanos(),
+                        nanos(Settings.REQUEST_TIMEOUT),
+                        nanos(Settings.RESPONSE_TIMEOUT),
+                        defaults.timeouts().drainTimeoutNanos());
+        return new ClientPortLimits(
+                get(Settings.CONNECTIONS_MAX),
+                get(Settings.CALLS_MAX),
+                get(Settings.HTTP_HEAD_BYTES_MAX),
+                defaults.httpBodyBytesMax(),
+                defaults.grpcMessageBytesMax(),
+                timeouts,
+                new ClientPortLimits.KeepAlive(
+                        nanos(Settings.KEEPALIVE_INTERVAL), nanos(Settings.KEEPALIVE_TIMEOUT)));
+    }
+
+    /// What the member's services are told.
+    public MemberSettings member() {
+        var request = get(Settings.REQUEST_BYTES_MAX);
+        var indexBytes = get(Settings.INDEX_BYTES_MAX);
+        var tls = security.clients;
+        // A transfer takes a few round trips, and the core gives up after an election timeout.
+        var transferNanos = Math.min(nanos(Settings.ELECTION_TIMEOUT_MAX), TRANSFER_MAX.toNanos());
+        return new MemberSettings(
+                new KvLimits(
+                        request,
+                        requireNonNullElse(find(Settings.KEY_BYTES_MAX), request),
+                        requireNonNullElse(find(Settings.VALUE_BYTES_MAX), request),
+                        get(Settings.TXN_OPERATIONS_MAX),
+                        new WorkLimits(get(Settings.TXN_KEYS_MAX))),
+                new WatchLimits(get(Settings.WATCHES_MAX), nanos(Settings.WATCH_PROGRESS_INTERVAL)),
+                new Retention(nanos(Settings.HISTORY_TIME), get(Settings.HISTORY_REVISIONS)),
+                new Quota(
+                        get(Settings.STORE_BYTES_MAX),
+                        indexBytes > 0 ? indexBytes : heapBytes(HeapPart.STATE)),
+                nanos(Settings.SCRUB_INTERVAL),
+                backups(),
+                new MemberSettings.Access(
+                        security.tokens,
+                        security.rootPassword,
+                        get(Settings.ADMIN_CERT_AUTH),
+                        tls == null || get(Settings.COMMON_NAME_IS_USER),
+                        tls != null && tls.demandsCertificate,
+                        authenticatesPeers(),
+                        get(Settings.SELF_JOIN),
+                        cluster.isJoining,
+                        TransportTiming.DEFAULT.backoffMaxNanos()),
+                autopilot(),
+                get(Settings.TRANSFER_ON_SHUTDOWN) ? transferNanos : 0);
+    }
+
+    public AutopilotSettings autopilot() {
+        return new AutopilotSettings(
+                get(Settings.AUTOPILOT),
+                nanos(Settings.STABILIZATION),
+                nanos(Settings.REMOVE_DEAD_AFTER),
+                get(Settings.VOTERS_MIN));
+    }
+
+    /// The continuous backup; null for none.
+    public @Nullable BackupSettings backups() {
+        var location = new BackupLocation(get(Settings.BACKUP_URL), find(Settings.BACKUP_KEY_FILE));
+        return location.url().isEmpty()
+                ? null
+                : new BackupSettings(
+                        location, get(Settings.BACKUP_INTERVAL), get(Settings.BACKUP_RETENTION));
+    }
+
+    /// What an empty member restores; null for nothing.
+    public @Nullable Restore restore() {
+        var location =
+                new BackupLocation(get(Settings.RESTORE_FROM), find(Settings.RESTORE_KEY_FILE));
+        return location.url().isEmpty() ? null : new Restore(location, get(Settings.RESTORE_TO));
+    }
+
+    private long nanos(Setting<Duration> setting) {
+        return get(setting).toNanos();
+    }
+
+    // ---- Parts ----
 
     /// What a member restores if it founds a cluster.
     ///
@@ -176,51 +335,12 @@ public record ServerConfig(
         }
     }
 
-    /// The client port.
-    ///
-    /// @param enabled whether to serve HTTP/1.1 in addition to gRPC
-    /// @param listen the address of the first TCP listener for clients
-    /// @param corsOrigins the web origins that may call it; `*` for all
-    /// @param allowedHosts more host names under which plaintext HTTP is served
-    /// @param showsHealthDetails whether the body of `/health` has more than etcd's two fields
-    /// @param isMonitoringOnly whether HTTP serves nothing but probes and metrics
-    public record Http(
-            boolean enabled,
-            Address listen,
-            Set<String> corsOrigins,
-            Set<String> allowedHosts,
-            boolean showsHealthDetails,
-            boolean isMonitoringOnly) {}
-
-    /// Raft settings.
-    ///
-    /// @param limits the leader's flow control limits
-    /// @param options optional protocol features
-    /// @param segmentBytes the size of a log segment
-    /// @param repairsData whether to replace corrupt files with data from other members
-    /// @param checksContracts whether to check the log, snapshots and state machine at run time
-    public record Raft(
-            Timing timing,
-            io.balsa.raft.core.Limits limits,
-            ProtocolOptions options,
-            int segmentBytes,
-            PeerProtocol peerProtocol,
-            LeadershipTransfer leadershipTransfer,
-            boolean repairsData,
-            boolean checksContracts) {}
-
     /// The peer protocol. All members must use the same one.
     public enum PeerProtocol {
         GRPC,
         HTTP,
         TCP
     }
-
-    /// What a leader does before it shuts down.
-    ///
-    /// @param enabled whether to transfer leadership first
-    /// @param timeoutNanos how long to wait for the transfer before shutting down anyway
-    public record LeadershipTransfer(boolean enabled, long timeoutNanos) {}
 
     /// The cluster that the member belongs to.
     ///
@@ -230,19 +350,13 @@ public record ServerConfig(
     /// @param peers the other initial members; for a joining member, any members
     /// @param id null to derive it from the initial members, or to get it from the peers
     /// @param discovery how the member gets its id; null if the configuration has it
-    /// @param hasStrictReconfigCheck whether etcd's API rejects changes that endanger the quorum
-    /// @param forcesNew whether a member with data drops all other members
     public record Cluster(
             String name,
             boolean bootstrap,
             boolean isJoining,
             List<Peer> peers,
             @Nullable Long id,
-            @Nullable Discovery discovery,
-            boolean hasStrictReconfigCheck,
-            boolean forcesNew) {
-        public static final String DEFAULT_NAME = "balsa";
-
+            @Nullable Discovery discovery) {
         public Cluster {
             peers = List.copyOf(peers);
         }
@@ -252,15 +366,7 @@ public record ServerConfig(
         /// @param found null to derive it from the initial members
         public Cluster with(
                 boolean bootstraps, boolean joins, List<Peer> others, @Nullable Long found) {
-            return new Cluster(
-                    name,
-                    bootstraps,
-                    joins,
-                    others,
-                    found,
-                    discovery,
-                    hasStrictReconfigCheck,
-                    forcesNew);
+            return new Cluster(name, bootstraps, joins, others, found, discovery);
         }
     }
 
@@ -293,33 +399,49 @@ public record ServerConfig(
     ///
     /// @param address its peer address
     /// @param clientAddress its client address, if known
-    public record Peer(MemberId id, Address address, @Nullable Address clientAddress) {}
+    public record Peer(MemberId id, Address address, @Nullable Address clientAddress) {
+        /// Tables, or items such as `2=127.0.0.1:22380`.
+        static final SettingType<List<Peer>> LIST =
+                SettingType.listOf(
+                        new SettingType<>(SettingType.Kind.TEXT, Long.MAX_VALUE, Peer::ofLiteral));
 
-    /// Limits on clients and on the member's internal queues.
-    ///
-    /// @param requests request size limits
-    /// @param port limits of the client port, whose maximum message size is derived from `requests`
-    /// @param watches limits on watches
-    /// @param quota its `bytes` are 0 for as many as fit the disk
-    /// @param member queue limits, whose maximum command size is derived from `requests`
-    public record Limits(
-            KvLimits requests,
-            ClientPortLimits port,
-            WatchLimits watches,
-            Quota quota,
-            NodeLimits member) {}
+        private static Peer ofLiteral(Object literal) {
+            if (literal instanceof String item && item.matches("-?\\d{1,18} *=.*")) {
+                var sides = item.split("=", 2);
+                return ofLiteral(
+                        Map.of(
+                                "node_id",
+                                Long.valueOf(sides[0].strip()),
+                                "addr",
+                                sides[1].strip()));
+            }
+            if (!(literal instanceof Map<?, ?> table)
+                    || !Set.of("node_id", "addr", "client_addr").containsAll(table.keySet())) {
+                throw new SettingType.Invalid(
+                        "tables with node_id, addr and client_addr, or id=host:port, as"
+                                + " in"
+                                + " 2=127.0.0.1:22380",
+                        literal);
+            }
+            var client = table.get("client_addr");
+            return new Peer(
+                    MemberId.of(
+                            field(
+                                    "node_id",
+                                    SettingType.number(1, Long.MAX_VALUE),
+                                    requireNonNullElse(table.get("node_id"), 0L))),
+                    field("addr", SettingType.ADDRESS, requireNonNullElse(table.get("addr"), "")),
+                    client == null ? null : field("client_addr", SettingType.ADDRESS, client));
+        }
 
-    /// What to log, in which format, and where.
-    ///
-    /// @param outputs `stderr`, `stdout` or files; at least one
-    public record Logging(
-            Level level, Format format, Audit audit, List<String> outputs, LogRotation rotation) {}
-
-    /// When log files are rotated and deleted. 0 means never.
-    ///
-    /// @param days the age at which a rotated file is deleted
-    /// @param files the total size of the rotated files, in full files
-    public record LogRotation(long fileBytesMax, int days, int files) {}
+        private static <T> T field(String name, SettingType<T> type, Object literal) {
+            try {
+                return type.parser().apply(literal);
+            } catch (SettingType.Invalid invalid) {
+                throw new SettingType.Invalid("." + name + " " + invalid.getMessage());
+            }
+        }
+    }
 
     /// Which client requests the audit log records.
     public enum Audit {
@@ -345,22 +467,19 @@ public record ServerConfig(
         JSON
     }
 
-    /// Prometheus metrics.
-    ///
-    /// @param enabled whether to serve them
-    /// @param isExtensive whether to add those of etcd's `--metrics=extensive`
-    public record Metrics(boolean enabled, boolean isExtensive) {}
-
     /// How connections are protected.
     ///
     /// @param clients TLS on the client port; null for none
     /// @param peers TLS between members; null for none
     /// @param secret the secret that members share; null for none
+    /// @param adminToken the file with the admin token; null for none
+    /// @param rootPassword enables authentication, with this password for `root`
     public record Security(
             @Nullable ClientTls clients,
             @Nullable TlsFiles peers,
             @Nullable SharedSecret secret,
-            Admin admin,
+            @Nullable TokenFile adminToken,
+            RootPassword.@Nullable Secret rootPassword,
             TokenSettings tokens) {
         /// Whether a member that connects with TLS must present a trusted certificate.
         public boolean hasMutualPeerTls() {
@@ -371,47 +490,14 @@ public record ServerConfig(
     /// TLS on the client port.
     ///
     /// @param demandsCertificate whether to reject clients without a trusted certificate
-    /// @param commonNameIsUser whether a client certificate's common name authenticates that user
     /// @param autoValidity the validity of a certificate that the member generates; null if the
     ///   operator provides it
     public record ClientTls(
-            TlsFiles files,
-            boolean demandsCertificate,
-            boolean commonNameIsUser,
-            @Nullable Duration autoValidity) {}
-
-    /// Which clients may administer the cluster. If none is set, every client may.
-    ///
-    /// @param token the file with the admin token
-    /// @param admitsCertificates whether a client certificate is sufficient
-    /// @param allowsSelfJoin whether a new member may add itself through the peer port
-    /// @param rootPassword enables authentication, with this password for `root`
-    public record Admin(
-            @Nullable TokenFile token,
-            boolean admitsCertificates,
-            boolean allowsSelfJoin,
-            RootPassword.@Nullable Secret rootPassword) {}
+            TlsFiles files, boolean demandsCertificate, @Nullable Duration autoValidity) {}
 
     /// The Raft log implementation.
     public enum LogKind {
         SEGMENTED,
         ROCKSDB
-    }
-
-    /// Storage settings.
-    ///
-    /// @param logDirectory where the log is kept; null for the data directory
-    /// @param scrubIntervalNanos how often the revision files are verified; `Long.MAX_VALUE` for
-    ///   never
-    /// @param unusedKeys the keys that are set, but only accepted for compatibility
-    public record Storage(
-            LogKind log,
-            @Nullable Path logDirectory,
-            StoreOptions store,
-            long scrubIntervalNanos,
-            List<String> unusedKeys) {
-        public Storage {
-            unusedKeys = List.copyOf(unusedKeys);
-        }
     }
 }

@@ -1,66 +1,150 @@
 package io.balsa.server.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/// A TOML document with each value under its full path, such as `node.node_id`, or
-/// `cluster.peers[0].addr` for an array of tables.
+/// A TOML document.
 ///
 /// @param name the file's name in messages
-record TomlFile(String name, Map<String, JsonNode> values, TomlLines lines) {
+/// @param literals by their full keys, such as `node.node_id`
+/// @param lines of the keys, and of the items of arrays, such as `cluster.peers[0]`
+record TomlFile(String name, Map<String, Object> literals, Map<String, Integer> lines) {
     /// No file, so everything has its default.
-    static final TomlFile NONE = new TomlFile("configuration", Map.of(), TomlLines.of(""));
+    static final TomlFile NONE = new TomlFile("configuration", Map.of(), Map.of());
 
-    /// @throws ConfigException if it is not valid TOML
-    static TomlFile parse(String name, String text) throws ConfigException {
-        var values = new LinkedHashMap<String, JsonNode>();
+    static TomlFile read(Path file) throws ConfigException {
         try {
-            flatten("", new TomlMapper().readTree(text), values);
+            return parse(file.toString(), Files.readString(file));
+        } catch (IOException failure) {
+            throw new ConfigException(
+                    file.toString(),
+                    switch (failure) {
+                        case CharacterCodingException _ -> "not a TOML file: invalid UTF-8";
+                        case NoSuchFileException _ ->
+                                "does not exist; create it with 'balsa config example',"
+                                        + " or"
+                                        + " specify another file";
+                        case AccessDeniedException _ ->
+                                "permission denied; make it readable by the user that runs"
+                                        + " this"
+                                        + " process";
+                        default ->
+                                "cannot be read (%s); specify another file"
+                                        .formatted(failure.getMessage());
+                    });
+        }
+    }
+
+    static TomlFile parse(String name, String text) throws ConfigException {
+        var parser = new TomlMapper();
+        try {
+            var literals = flatten("", parser.readTree(text), new LinkedHashMap<>());
+            if (!UTF_8.newEncoder().canEncode(literals.toString())) {
+                throw new ConfigException(name, "invalid string: unpaired surrogate");
+            }
+            return new TomlFile(name, literals, lines(parser, text));
         } catch (JsonProcessingException invalid) {
             var line = invalid.getLocation() == null ? 0 : invalid.getLocation().getLineNr();
-            var place = line > 0 ? name + ":" + line : name;
             throw new ConfigException(
-                    List.of(
-                            new ConfigProblem(
-                                    place, "invalid TOML: " + invalid.getOriginalMessage())));
-        }
-        return new TomlFile(name, values, TomlLines.of(text));
-    }
-
-    private static void flatten(String path, JsonNode node, Map<String, JsonNode> values)
-            throws ConfigException {
-        if (node instanceof ObjectNode table) {
-            for (var field : table.properties()) {
-                var key = path.isEmpty() ? field.getKey() : path + "." + field.getKey();
-                flatten(key, field.getValue(), values);
-            }
-        } else if (isArrayOfTables(node)) {
-            for (var i = 0; i < node.size(); i++) {
-                flatten("%s[%d]".formatted(path, i), node.get(i), values);
-            }
-        } else if (node.isTextual() && !UTF_8.newEncoder().canEncode(node.textValue())) {
-            throw new ConfigException(
-                    List.of(new ConfigProblem(path, "invalid string: unpaired surrogate")));
-        } else {
-            values.put(path, node);
+                    line > 0 ? name + ":" + line : name,
+                    "invalid TOML: " + invalid.getOriginalMessage());
         }
     }
 
-    private static boolean isArrayOfTables(JsonNode node) {
-        return node.isArray() && !node.isEmpty() && node.valueStream().allMatch(JsonNode::isObject);
+    /// The parser reports no positions, so a key's line is the first with which it finds the key.
+    private static Map<String, Integer> lines(TomlMapper parser, String text) {
+        var found = new HashMap<String, Integer>();
+        var beginning = new StringBuilder();
+        var lines = text.lines().toList();
+        for (var at = 0; at < lines.size(); at++) {
+            var number = at + 1;
+            beginning.append(lines.get(at).replaceFirst("^\\s*#.*", "")).append('\n');
+            if (lines.get(at).matches("\\s*(#.*)?")) {
+                continue;
+            }
+            try {
+                flatten("", parser.readTree(beginning.toString()), new HashMap<>())
+                        .forEach((key, literal) -> {
+                            found.putIfAbsent(key, number);
+                            if (literal instanceof List<?> items) {
+                                found.putIfAbsent(
+                                        "%s[%d]".formatted(key, items.size() - 1), number);
+                            }
+                        });
+            } catch (JsonProcessingException _) {
+                // The line ends within a value.
+            }
+        }
+        return found;
     }
 
-    /// The file and line of a value, or of the nearest known place.
-    String place(String path) {
-        var line = lines.line(path);
-        return line > 0 ? name + ":" + line : name;
+    private static Map<String, Object> flatten(
+            String prefix, JsonNode table, Map<String, Object> literals) {
+        for (var field : table.properties()) {
+            if (field.getValue().isObject()) {
+                flatten(prefix + field.getKey() + ".", field.getValue(), literals);
+            } else {
+                literals.put(prefix + field.getKey(), literal(field.getValue()));
+            }
+        }
+        return literals;
+    }
+
+    private static Object literal(JsonNode node) {
+        return switch (node.getNodeType()) {
+            case BOOLEAN -> node.booleanValue();
+            case NUMBER ->
+                    node.isIntegralNumber() && node.canConvertToLong()
+                            ? (Object) node.longValue()
+                            : node.doubleValue();
+            case ARRAY -> node.valueStream().map(TomlFile::literal).toList();
+            case OBJECT -> flatten("", node, new LinkedHashMap<>());
+            default -> node.asText();
+        };
+    }
+
+    /// A literal in TOML's syntax.
+    static String format(Object literal) {
+        return switch (literal) {
+            case Number _, Boolean _ -> literal.toString();
+            case List<?> items ->
+                    items.stream().map(TomlFile::format).collect(joining(", ", "[", "]"));
+            case Map<?, ?> table ->
+                    table.entrySet().stream()
+                            .map(field -> field.getKey() + " = " + format(field.getValue()))
+                            .collect(joining(", ", "{", "}"));
+            default ->
+                    '"'
+                            + new String(
+                                    JsonStringEncoder.getInstance()
+                                            .quoteAsString(literal.toString()))
+                            + '"';
+        };
+    }
+
+    /// The file, with the line of the first of `paths` that it has.
+    String place(String... paths) {
+        return Stream.of(paths)
+                .filter(lines::containsKey)
+                .map(path -> name + ":" + lines.get(path))
+                .findFirst()
+                .orElse(name);
     }
 }

@@ -22,7 +22,7 @@ final class HttpResponses {
 
     static final HttpResponse REQUEST_TIMEOUT =
             HttpResponse.error(
-                    408, "the request did not arrive completely within limits.request_timeout_ms");
+                    408, "the request did not arrive completely within the request timeout");
 
     private HttpResponses() {}
 
@@ -53,6 +53,6 @@ final class HttpResponses {
     static void logSlowReader(SocketAddress client) {
         LIMITED_LOG.warn(
                 "unread responses",
-                client + " did not read its response within limits.response_timeout_ms");
+                client + " did not read its response within the response timeout");
     }
 }

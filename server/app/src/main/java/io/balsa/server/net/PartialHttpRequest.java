@@ -378,8 +378,7 @@ final class PartialHttpRequest implements RequestMemory {
     }
 
     private String tooLong() {
-        return " must not exceed %d bytes (limits.http_head_bytes_max)"
-                .formatted(limits.httpHeadBytesMax());
+        return " must not exceed %d bytes".formatted(limits.httpHeadBytesMax());
     }
 
     private static HttpRejection unknown(io.netty.handler.codec.http.HttpRequest head) {

@@ -41,7 +41,7 @@ final class AdvertisedUrlCheck {
         throw new StartException(
                 ("the initial cluster lists this member, %s, at %s, but it advertises %s: correct"
                                 + " the name, the list, or --initial-advertise-peer-urls"
-                                + " (node.advertise_urls)")
+                                + " (node.advertise_addr)")
                         .formatted(config.name(), entry.urls(), urls),
                 null);
     }

@@ -29,6 +29,7 @@ import io.balsa.server.api.etcd.LeaderRequirement;
 import io.balsa.server.api.etcd.ResponseHeaders;
 import io.balsa.server.config.ListenUrl;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.config.Settings;
 import io.balsa.server.console.ConsoleRoutes;
 import io.balsa.server.net.http.AllowedHosts;
 import io.balsa.server.net.http.HttpHandler;
@@ -53,6 +54,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -115,7 +117,7 @@ public final class ClientApis implements AutoCloseable {
         var requests = member.requests();
         var pipeline = member.pipeline();
         var headers = new ResponseHeaders(member.environment().cluster(), config.node().id());
-        var fragment = config.limits().requests().requestBytesMax() + FRAGMENT_MARGIN_BYTES;
+        var fragment = config.get(Settings.REQUEST_BYTES_MAX) + FRAGMENT_MARGIN_BYTES;
         var timeout = responseTimeoutNanos();
         var details = new ErrorDetailInterceptor(errors);
         var leader = new LeaderRequirement(member.leaderPresence());
@@ -136,7 +138,7 @@ public final class ClientApis implements AutoCloseable {
     }
 
     private long responseTimeoutNanos() {
-        return config.limits().port().timeouts().responseTimeoutNanos();
+        return config.get(Settings.RESPONSE_TIMEOUT).toNanos();
     }
 
     private EtcdMaintenance maintenance(ResponseHeaders headers) {
@@ -145,17 +147,17 @@ public final class ClientApis implements AutoCloseable {
     }
 
     private EtcdCluster cluster(ResponseHeaders headers) {
-        var isStrict = config.cluster().hasStrictReconfigCheck();
+        var isStrict = config.get(Settings.STRICT_RECONFIG_CHECK);
         return new EtcdCluster(member, headers, urls::peerUrl, isStrict);
     }
 
     /// Creates the HTTP routes. Call it once.
     public HttpHandler http(ServerMetrics metrics) {
-        if (!config.http().enabled()) {
+        if (!config.get(Settings.HTTP_ENABLED)) {
             var off = HttpResponse.error(404, "HTTP is disabled on this member (http.enabled)");
             return _ -> CompletableFuture.completedStage(off);
         }
-        if (config.http().isMonitoringOnly()) {
+        if (config.get(Settings.MONITORING_ONLY)) {
             return monitoring(metrics);
         }
         var self =
@@ -168,13 +170,13 @@ public final class ClientApis implements AutoCloseable {
         api.on(HttpMethod.GET, "/audit", new AuditRoute(parts.add(RecentAuditLines.attached())));
         ConsoleRoutes.addTo(
                 api,
-                new ConsoleRoutes.Settings(config.console(), self.cluster(), self.id()),
+                new ConsoleRoutes.Settings(config.get(Settings.CONSOLE), self.cluster(), self.id()),
                 member.environment().runtime().background());
-        var pages = new WebOrigins(routes, config.http().corsOrigins());
+        var pages = new WebOrigins(routes, Set.copyOf(config.get(Settings.CORS_ORIGINS)));
         var hosts =
                 new AllowedHosts(
                         pages,
-                        config.http().allowedHosts(),
+                        Set.copyOf(config.get(Settings.HTTP_HOSTS)),
                         () -> urls.hosts(members.get()),
                         request ->
                                 Endpoints.isProbe(
@@ -188,7 +190,7 @@ public final class ClientApis implements AutoCloseable {
         var json = new OpenraftMetrics(member.store()::state);
         var api = new HttpApi(routes, member.pipeline());
         api.on(HttpMethod.GET, "/metrics", new MetricsRoute(metrics, json));
-        HealthRoutes.addProbes(api, member, config.http().showsHealthDetails());
+        HealthRoutes.addProbes(api, member, !config.get(Settings.AS_ETCD));
         return routes;
     }
 

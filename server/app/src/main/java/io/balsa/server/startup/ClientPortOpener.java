@@ -8,6 +8,7 @@ import io.balsa.server.config.ListenUrl;
 import io.balsa.server.config.Listener;
 import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.config.Settings;
 import io.balsa.server.net.ClientPort;
 import io.balsa.server.net.ClientPort.Handlers;
 import io.balsa.server.net.grpc.CallCounts;
@@ -172,7 +173,7 @@ record ClientPortOpener(
         var demand = ClientAuth.NONE;
         if (tls.demandsCertificate()) {
             demand = ClientAuth.REQUIRE;
-        } else if (config.security().admin().admitsCertificates()) {
+        } else if (config.get(Settings.ADMIN_CERT_AUTH)) {
             demand = ClientAuth.OPTIONAL;
         }
         return NettyTls.forServer(credentials, demand, protocols);
@@ -186,8 +187,8 @@ record ClientPortOpener(
     /// Message sizes and the response timeout stay as at startup, because other parts have them
     /// too.
     private ClientPortLimits limits(ServerConfig latest) {
-        var port = latest.limits().port();
-        var responseNanos = config.limits().port().timeouts().responseTimeoutNanos();
+        var port = latest.portLimits();
+        var responseNanos = config.get(Settings.RESPONSE_TIMEOUT).toNanos();
         return port.withTimeouts(port.timeouts().withResponseTimeoutNanos(responseNanos))
                 .withConnectionsMax(FileDescriptors.ofProcess().clients(port.connectionsMax()))
                 .withHttpBodyBytesMax(MessageSizeLimits.jsonBytesMax(config))

@@ -3,6 +3,7 @@ package io.balsa.server.startup;
 import com.sun.management.UnixOperatingSystemMXBean;
 
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.config.Settings;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,7 +62,7 @@ record FileDescriptors(long max, int classes) {
     }
 
     void warnOfLowLimit(ServerConfig config) {
-        var wanted = config.limits().port().connectionsMax();
+        var wanted = config.get(Settings.CONNECTIONS_MAX);
         if (clients(wanted) < wanted) {
             LOG.warn(
                     "limits.connections_max is {}, but the open file limit is {}:"

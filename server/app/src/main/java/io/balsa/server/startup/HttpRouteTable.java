@@ -14,6 +14,7 @@ import io.balsa.server.api.gateway.Gateway;
 import io.balsa.server.api.keys.KeyRoutes;
 import io.balsa.server.api.openapi.OpenApiRoute;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.config.Settings;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.LocalMember;
 import io.balsa.server.service.health.ClusterEvents;
@@ -38,7 +39,7 @@ record HttpRouteTable(
         var requests = member.requests();
 
         var asJson = new OpenraftMetrics(store::state);
-        HealthRoutes.addProbes(api, member, config.http().showsHealthDetails());
+        HealthRoutes.addProbes(api, member, !config.get(Settings.AS_ETCD));
         HealthRoutes.addStatus(api, store);
         var events =
                 ClusterEvents.start(
@@ -48,7 +49,7 @@ record HttpRouteTable(
                         member.environment().runtime());
         api.onHandler(HttpMethod.GET, "/cluster/events", new ClusterEventsRoute(events))
                 .on(HttpMethod.POST, "/cluster/leader", new LeadershipRoute(member.membership()));
-        if (config.metrics().enabled()) {
+        if (config.get(Settings.METRICS)) {
             api.on(HttpMethod.GET, "/metrics", new MetricsRoute(metrics, asJson))
                     .on(HttpMethod.GET, "/metrics/recent", new RecentMetricsRoute(metrics.recent()))
                     .onHandler(

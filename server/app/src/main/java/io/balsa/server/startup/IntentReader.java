@@ -6,6 +6,7 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.Identity;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.Peer;
+import io.balsa.server.config.Settings;
 import io.balsa.server.process.TokenFile;
 import io.balsa.server.service.join.InitialCluster;
 import io.balsa.server.service.lifecycle.Intent;
@@ -72,8 +73,8 @@ public final class IntentReader {
                 cluster,
                 Intent.newCluster(cluster, random),
                 way,
-                config.cluster().forcesNew(),
-                config.raft().repairsData(),
+                config.get(Settings.FORCE_NEW),
+                config.get(Settings.REPAIR_DATA),
                 config.autopilot(),
                 config.timing().electionMinNanos());
     }
@@ -115,9 +116,9 @@ public final class IntentReader {
             return new Intent.Discovery(
                     discovery.joinAddresses(),
                     discovery.expectedVoters(),
-                    config.raft().options().priority(),
+                    config.get(Settings.PRIORITY),
                     adminToken(),
-                    cluster.name().equals(ServerConfig.Cluster.DEFAULT_NAME),
+                    cluster.name().equals(Settings.CLUSTER_NAME.byDefault()),
                     config.restore() != null);
         }
         var listing = listing(configured);
@@ -173,7 +174,7 @@ public final class IntentReader {
     /// The token is not sent where it is of no use, or where only the client port is encrypted.
     private String adminToken() throws StartException {
         var security = config.security();
-        var file = security.admin().token();
+        var file = security.adminToken();
         if (file == null || config.authenticatesPeers() || security.clients() != null) {
             return "";
         }

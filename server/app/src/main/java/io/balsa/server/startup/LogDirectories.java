@@ -15,6 +15,7 @@ import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.spi.LogWrite;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.LogKind;
+import io.balsa.server.config.Settings;
 import io.balsa.server.startup.directory.LogLocation;
 import io.balsa.server.startup.directory.Subdirectories;
 
@@ -52,8 +53,8 @@ public final class LogDirectories {
     static LogDirectories configured(DataDirectory directory, ServerConfig config)
             throws IOException {
         var names = Stream.of(LogKind.values()).map(LogDirectories::name).toList();
-        LogLocation.arrange(directory, config.storage().logDirectory(), names);
-        return new LogDirectories(directory, config.raft().segmentBytes());
+        LogLocation.arrange(directory, config.find(Settings.LOG_DIR), names);
+        return new LogDirectories(directory, config.get(Settings.SEGMENT_BYTES));
     }
 
     private static String name(LogKind kind) {

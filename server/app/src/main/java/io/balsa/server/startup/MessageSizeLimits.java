@@ -2,6 +2,7 @@ package io.balsa.server.startup;
 
 import io.balsa.raft.transport.TransportLimits;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.config.Settings;
 import io.balsa.server.service.store.LargestEntry;
 
 /// The internal message size limits. What a member admits depends on its maximum request size. What
@@ -14,7 +15,7 @@ final class MessageSizeLimits {
 
     /// The maximum size of a command, which holds one client request.
     static int commandBytesMax(ServerConfig config) {
-        return config.limits().requests().requestBytesMax() + OVERHEAD_BYTES;
+        return config.get(Settings.REQUEST_BYTES_MAX) + OVERHEAD_BYTES;
     }
 
     /// The maximum size of a command as JSON, where Base64 adds a third.

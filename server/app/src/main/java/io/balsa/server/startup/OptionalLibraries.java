@@ -3,6 +3,7 @@ package io.balsa.server.startup;
 import io.balsa.raft.rocksdb.RocksLibrary;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.LogKind;
+import io.balsa.server.config.Settings;
 import io.balsa.server.process.BackupStores;
 import io.balsa.server.service.backup.BackupLocation;
 
@@ -16,7 +17,7 @@ public final class OptionalLibraries {
     ///
     /// @throws IOException if one is missing; the message says how to install it
     public static void load(ServerConfig config) throws IOException {
-        if (config.storage().log() == LogKind.ROCKSDB) {
+        if (config.get(Settings.LOG_KIND) == LogKind.ROCKSDB) {
             RocksLibrary.load();
         }
         var backups = config.backups();

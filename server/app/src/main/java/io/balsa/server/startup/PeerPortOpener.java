@@ -24,6 +24,7 @@ import io.balsa.raft.transport.tcp.TcpProtocol;
 import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.Peer;
+import io.balsa.server.config.Settings;
 import io.balsa.server.service.lifecycle.PeerNetwork;
 import io.balsa.server.service.lifecycle.Supervisor;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
@@ -87,7 +88,7 @@ final class PeerPortOpener {
     }
 
     private static StartException cannotListen(IOException failure) {
-        var hint = " See node.listen_addr and node.listen_urls.";
+        var hint = " See node.listen_addr.";
         return new StartException(failure.getMessage() + hint, failure);
     }
 
@@ -145,7 +146,7 @@ final class PeerPortOpener {
         if (advertised.port() != 0) {
             transport.advertise(advertised.peerAddress());
         }
-        var clients = config.http().listen();
+        var clients = config.clientListen();
         if (ports == OpenPorts.ALL && clients.port() != 0) {
             transport.advertiseToClients(config.clientAddress(clients.port()).peerAddress());
         }
@@ -155,7 +156,7 @@ final class PeerPortOpener {
         if (ports == OpenPorts.NONE) {
             return new StandaloneProtocol();
         }
-        return switch (config.raft().peerProtocol()) {
+        return switch (config.get(Settings.TRANSPORT)) {
             case GRPC -> new GrpcProtocol();
             case HTTP -> new HttpProtocol();
             case TCP -> new TcpProtocol();

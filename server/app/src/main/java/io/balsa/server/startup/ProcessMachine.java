@@ -13,6 +13,7 @@ import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.config.Settings;
 import io.balsa.server.process.BuildInfo;
 import io.balsa.server.process.ProcessRuntime;
 import io.balsa.server.service.debug.Diagnostics;
@@ -162,10 +163,10 @@ public final class ProcessMachine implements Supervisor.Machine {
         var locked = Preflight.check(configured, owner, parts);
         directory = locked;
         var revisions = FileDisk.open(locked.subdirectory(Subdirectories.REVISIONS));
-        store = parts.add(new KvStore(revisions, configured.storage().store()));
+        store = parts.add(new KvStore(revisions, configured.storeOptions()));
         return new Storage(
                 LogDirectories.configured(locked, configured)
-                        .migratedTo(configured.storage().log()),
+                        .migratedTo(configured.get(Settings.LOG_KIND)),
                 locked.disk(Subdirectories.SNAPSHOTS),
                 revisions,
                 locked.disk(Subdirectories.RECOVERY));
@@ -246,8 +247,8 @@ public final class ProcessMachine implements Supervisor.Machine {
         stopListening();
         var config = requireNonNull(reader).configOf(identity, initialMembers);
         var tracing =
-                config.tracing().enabled()
-                        ? parts.add(Tracing.open(identity.member(), config.tracing()))
+                config.find(Settings.TRACING_ENDPOINT) != null
+                        ? parts.add(Tracing.open(identity.member(), config))
                         : null;
         var sequence = new StartupSequence(config, parts, tracing, ports, process, failure);
         var claim = requireNonNull(directory).claim();

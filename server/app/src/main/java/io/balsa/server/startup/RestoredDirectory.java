@@ -24,6 +24,7 @@ import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.spi.LogWrite;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.config.Settings;
 import io.balsa.server.service.auth.Passwords;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
@@ -144,12 +145,11 @@ public final class RestoredDirectory {
         try (var log =
                         SegmentedLog.open(
                                 directory.disk(Subdirectories.SEGMENTED_LOG),
-                                config.raft().segmentBytes());
+                                config.get(Settings.SEGMENT_BYTES));
                 var snapshots = DiskSnapshots.open(directory.disk(Subdirectories.SNAPSHOTS));
                 var store =
                         new KvStore(
-                                directory.disk(Subdirectories.REVISIONS),
-                                config.storage().store())) {
+                                directory.disk(Subdirectories.REVISIONS), config.storeOptions())) {
             return writeTo(log, snapshots, directory.disk(Subdirectories.RECOVERY), member, store);
         }
     }

@@ -12,6 +12,7 @@ import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.config.Settings;
 import io.balsa.server.net.ClientPort.Handlers;
 import io.balsa.server.net.grpc.CallErrorInterceptor;
 import io.balsa.server.process.AdminToken;
@@ -82,7 +83,7 @@ public final class StartupSequence {
     /// Passes a changed configuration to the parts that have been opened.
     public void reload(ServerConfig changed) {
         reloads.forEach(part -> part.accept(changed));
-        StartupWarnings.warnOfSmallHeap(changed.limits().quota().indexBytes());
+        StartupWarnings.warnOfSmallHeap(changed.member().quota().indexBytes());
     }
 
     /// A member that is serving clients.
@@ -118,7 +119,9 @@ public final class StartupSequence {
             CompletableFuture<?> loading)
             throws StartException {
         var metrics =
-                parts.add(new ServerMetrics(identity.member(), config.metrics().isExtensive()));
+                parts.add(
+                        new ServerMetrics(
+                                identity.member(), config.get(Settings.EXTENSIVE_METRICS)));
         var transport = peerPort.open(metrics, identity, config.cluster().peers(), ports);
         var member = startMember(identity.cluster(), stores, replica, transport, metrics);
         parts.release(claim);
@@ -182,7 +185,7 @@ public final class StartupSequence {
     }
 
     private @Nullable Predicate<String> adminToken() throws StartException {
-        var file = config.security().admin().token();
+        var file = config.security().adminToken();
         try {
             return file == null ? null : parts.add(AdminToken.open(file))::matches;
         } catch (TokenFile.UnusableException unusable) {
@@ -194,7 +197,7 @@ public final class StartupSequence {
     private OpenedMember openForClients(
             Member member, SocketTransport transport, ServerMetrics metrics) throws StartException {
         var peerAddress = config.node().listen().withPort(transport.port());
-        var listen = config.http().listen();
+        var listen = config.clientListen();
         var clientAddress =
                 new AtomicReference<>(ports == OpenPorts.ALL ? listen : listen.withPort(0));
         var urls =

@@ -7,6 +7,8 @@ import io.balsa.server.config.ListenUrl;
 import io.balsa.server.config.Listener;
 import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.config.Setting;
+import io.balsa.server.config.Settings;
 import io.balsa.tls.Pem;
 import io.balsa.tls.TlsFiles;
 import io.balsa.tls.TlsPolicy.AllowedNames;
@@ -23,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Logs warnings about the configuration after startup.
 public final class StartupWarnings {
@@ -54,8 +57,12 @@ public final class StartupWarnings {
         unauthenticatedPeers(config).forEach(LOG::warn);
         clientsAsPeers(config).ifPresent(LOG::warn);
         outboundRestrictions(config.security().peers()).ifPresent(LOG::warn);
-        warnOfSmallHeap(config.limits().quota().indexBytes());
-        var idle = config.storage().unusedKeys();
+        warnOfSmallHeap(config.member().quota().indexBytes());
+        var idle =
+                Stream.of(Settings.COMPRESSION, Settings.FLUSH_INTERVAL)
+                        .filter(setting -> config.find(setting) != null)
+                        .map(Setting::key)
+                        .toList();
         if (!idle.isEmpty()) {
             LOG.warn(
                     "these settings are accepted for compatibility, but have no effect: {}",

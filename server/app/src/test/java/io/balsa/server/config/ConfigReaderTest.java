@@ -48,7 +48,6 @@ class ConfigReaderTest {
 
             [limits]
             request_bytes_max = 1000
-            value_bytes_max = 500
             """;
 
     @Test
@@ -62,7 +61,7 @@ class ConfigReaderTest {
                                 new Address("10.0.0.2", 2380),
                                 new Address("10.0.0.2", 2380),
                                 Path.of("/var/lib/balsa")));
-        assertThat(config.http().listen()).hasToString("0.0.0.0:2379");
+        assertThat(config.clientListen()).hasToString("0.0.0.0:2379");
         assertThat(config.timing()).isEqualTo(new Timing(50_000_000, 500_000_000, 1_000_000_000));
         assertThat(config.cluster().name()).isEqualTo("blue");
         assertThat(config.cluster().bootstrap()).isTrue();
@@ -73,9 +72,9 @@ class ConfigReaderTest {
                                 new Address("10.0.0.1", 2380),
                                 new Address("10.0.0.1", 2379)),
                         new ServerConfig.Peer(MemberId.of(3), new Address("10.0.0.3", 2380), null));
-        assertThat(config.limits().requests().requestBytesMax()).isEqualTo(1000);
-        assertThat(config.limits().requests().keyBytesMax()).isEqualTo(1000);
-        assertThat(config.limits().requests().valueBytesMax()).isEqualTo(500);
+        assertThat(config.get(Settings.REQUEST_BYTES_MAX)).isEqualTo(1000);
+        assertThat(config.member().requests().keyBytesMax()).isEqualTo(1000);
+        assertThat(config.member().requests().valueBytesMax()).isEqualTo(1000);
     }
 
     @Test
@@ -84,23 +83,25 @@ class ConfigReaderTest {
 
         assertThat(config.node().listen()).hasToString("127.0.0.1:2380");
         assertThat(config.node().dataDirectory()).isEqualTo(Path.of("./data/node_1"));
-        assertThat(config.http().listen()).hasToString("127.0.0.1:2379");
+        assertThat(config.clientListen()).hasToString("127.0.0.1:2379");
         assertThat(config.cluster().bootstrap()).isFalse();
-        assertThat(config).isEqualTo(ConfigReader.withoutFile(Map.of()));
+        assertThat(config.effective()).isEqualTo(ConfigReader.withoutFile(Map.of()).effective());
     }
 
     @Test
     void readsTheExampleConfiguration() throws Exception {
         var config = ConfigReader.read(Path.of("../../config.toml.example"), Overrides.none());
 
-        var alone = ConfigReader.withoutFile(Map.of("cluster.bootstrap", "true"));
-        assertThat(config.config()).isEqualTo(alone);
+        assertThat(config.effective())
+                .filteredOn(each -> !each.place().equals("default"))
+                .map(each -> each.setting() + " = " + each.value())
+                .containsExactly("cluster.bootstrap = true");
     }
 
     @Test
     void overridesTakePrecedenceOverTheFile() throws Exception {
         var config =
-                ConfigReader.parse(
+                read(
                         "config.toml",
                         THREE_MEMBERS,
                         Map.of(
@@ -128,23 +129,23 @@ class ConfigReaderTest {
                     """
                     node.node_id = 0 | node_id must be greater than 0
                     node.listen_addr = "" | listen_addr cannot be empty
-                    node.data_dir = "" | data_dir cannot be empty
+                    node.data_dir = "" | node.data_dir cannot be empty
                     http.port = 0 | HTTP port cannot be 0 when HTTP is enabled
                     http.port = 70000 | http.port must be at most 65535, not 70000
                     raft.heartbeat_interval_ms = 1000 | heartbeat_interval_ms must be less than
                     raft.election_timeout_ms = 100 | heartbeat_interval_ms must be less than
-                    raft.election_timeout_ms = -1 | election_timeout_ms must be greater than 0
+                    raft.election_timeout_ms = -1 | raft.election_timeout_ms must be greater
                     cluster.expected_voters = 0 | cluster.expected_voters must be greater than 0
                     cluster.expected_voters = 3 | cluster.expected_voters mismatch: expected=3
-                    limits.request_bytes_max = 0 | request_bytes_max must be greater than 0
-                    node.node_id = "1" | node.node_id must be an integer, not "1"
-                    node.node_id = 1.5 | node.node_id must be an integer, not 1.5
+                    limits.request_bytes_max = 0 | limits.request_bytes_max must be greater than 0
+                    node.node_id = "1" | node_id must be an integer, not "1"
+                    node.node_id = 1.5 | node_id must be an integer, not 1.5
                     node.data_dir = 1 | node.data_dir must be a quoted string, not 1
                     cluster.bootstrap = 1 | cluster.bootstrap must be true or false, not 1
-                    cluster.peers = [1] | cluster.peers must be an array of tables
-                    node.listen_addr = "2380" | invalid address "2380"
-                    node.listen_addr = "::1:2380" | invalid address "::1:2380"
-                    node.listen_addr = "h:65536" | invalid address "h:65536"
+                    cluster.peers = [1] | cluster.peers must be tables with node_id
+                    node.listen_addr = "2380" | node.listen_addr: invalid address "2380"
+                    node.listen_addr = "::1:2380" | node.listen_addr: invalid address "::1:2380"
+                    node.listen_addr = "h:65536" | node.listen_addr: invalid address "h:65536"
                     node.nodeid = 1 | unknown key node.nodeid; did you mean node.node_id?
                     raft.heartbeat_ms = 1 | unknown key raft.heartbeat_ms
                     turbo = true | unknown key turbo
@@ -212,19 +213,17 @@ class ConfigReaderTest {
 
         assertThat(failure.problems()).hasSize(1);
         assertThat(failure.problems().getFirst().message()).isEqualTo(message);
-        assertThat(failure.problems().getFirst().place()).matches("config.toml:[456]");
+        assertThat(failure.problems().getFirst().place()).matches("config.toml:[1456]");
     }
 
     @Test
     void requiresAPeersIdAndAddress() {
-        assertThatThrownBy(() -> parse("[[cluster.peers]]\nclient_addr = \"h:1\""))
-                .hasMessage(
-                        """
-                        config.toml:1: cluster.peers.node_id must be greater than 0
-                        config.toml:1: cluster.peers.addr cannot be empty\
-                        """
-                                .indent(0)
-                                .strip());
+        assertThatThrownBy(() -> parse("[[cluster.peers]]\naddr = \"h:1\""))
+                .hasMessage("config.toml:1: cluster.peers.node_id must be greater than 0");
+        assertThatThrownBy(() -> parse("[[cluster.peers]]\nnode_id = 2"))
+                .hasMessage("config.toml:1: cluster.peers.addr cannot be empty");
+        assertThatThrownBy(() -> parse("[[cluster.peers]]\nnode_id = 2\nadr = \"h:1\""))
+                .hasMessageContaining("must be tables with node_id, addr and client_addr");
     }
 
     @Test
@@ -240,11 +239,10 @@ class ConfigReaderTest {
 
         var failure =
                 catchThrowableOfType(
-                        ConfigException.class,
-                        () -> ConfigReader.parse("c", text, Map.of("http.port", "zero")));
+                        ConfigException.class, () -> read("c", text, Map.of("http.port", "zero")));
 
         assertThat(failure.problems())
-                .extracting(ConfigProblem::toString)
+                .extracting(ConfigException.Problem::toString)
                 .containsExactlyInAnyOrder(
                         "c:2: node_id must be greater than 0",
                         "c:3: unknown key node.listen_adr; did you mean node.listen_addr?",
@@ -255,8 +253,8 @@ class ConfigReaderTest {
 
     @Test
     void takesTheHttpPortFromOnePlaceOnly() throws Exception {
-        assertThat(parse("http.port = 8080").http().listen()).hasToString("127.0.0.1:8080");
-        assertThat(parse("http.listen_addr = \"127.0.0.1:0\"").http().listen().port()).isZero();
+        assertThat(parse("http.port = 8080").clientListen()).hasToString("127.0.0.1:8080");
+        assertThat(parse("http.listen_addr = \"127.0.0.1:0\"").clientListen().port()).isZero();
         assertThatThrownBy(() -> parse("http.port = 1\nhttp.listen_addr = \"h:2\""))
                 .hasMessage(
                         "config.toml:1: http.port is 1, but http.listen_addr is"
@@ -305,10 +303,15 @@ class ConfigReaderTest {
     @Test
     void rejectsAMalformedPeerList() {
         assertThatThrownBy(() -> ConfigReader.withoutFile(Map.of("cluster.peers", "2:h:1")))
-                .hasMessageContaining("invalid peer \"2:h:1\": expected id=host:port");
+                .hasMessageContaining("as in 2=127.0.0.1:22380, not \"2:h:1\"");
     }
 
     private static ServerConfig parse(String text) throws ConfigException {
-        return ConfigReader.parse("config.toml", text, Map.of());
+        return ConfigReader.read("config.toml", text, Overrides.none());
+    }
+
+    private static ServerConfig read(String name, String text, Map<String, String> overrides)
+            throws ConfigException {
+        return ConfigReader.read(name, text, Overrides.of(overrides));
     }
 }

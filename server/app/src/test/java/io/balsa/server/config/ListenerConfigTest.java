@@ -32,10 +32,10 @@ class ListenerConfigTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a:1", "tcp://a:1", "http://a", "http://a:1/b", "http:a:1", "unix://"})
+    @ValueSource(strings = {"tcp://a:1", "http://a", "http://a:1/b", "unix://"})
     void rejectsOtherForms(String text) {
-        assertThatThrownBy(() -> withTls(Map.of("http.listen_urls", text)))
-                .hasMessageContaining("http.listen_urls: invalid URL \"%s\"", text);
+        assertThatThrownBy(() -> withTls(Map.of("http.listen_addr", text)))
+                .hasMessageContaining("http.listen_addr: invalid URL \"%s\"", text);
     }
 
     @Test
@@ -61,7 +61,7 @@ class ListenerConfigTest {
                 "http://127.0.0.1:0,http://localhost:0 | [http://127.0.0.1:0, http://localhost:0]"
             })
     void mergesOnlyUrlsThatOneSocketServesExactly(String given, String bound) throws Exception {
-        var config = withTls(Map.of("http.listen_urls", given));
+        var config = withTls(Map.of("http.listen_addr", given));
 
         assertThat(config.listenUrls(Purpose.CLIENTS)).hasToString(bound);
         assertThat(config.listeners()).noneMatch(Listener::isTlsOptional);
@@ -69,22 +69,19 @@ class ListenerConfigTest {
 
     @Test
     void anAddressWithBothSchemesServesBoth() throws Exception {
-        var config = withTls(Map.of("http.listen_urls", "http://[::1]:1,https://[::1]:1"));
+        var config = withTls(Map.of("http.listen_addr", "http://[::1]:1,https://[::1]:1"));
 
         var url = ListenUrl.parse("https://[::1]:1");
         assertThat(config.listeners().stream().filter(each -> each.purpose() == Purpose.CLIENTS))
-                .containsExactly(new Listener(Purpose.CLIENTS, url, "http.listen_urls", true));
+                .containsExactly(new Listener(Purpose.CLIENTS, url, "http.listen_addr", true));
     }
 
     @Test
-    void theFirstTcpUrlReplacesTheSimpleAddress() throws Exception {
+    void theFirstTcpUrlIsTheClientAddress() throws Exception {
         var config =
-                withTls(
-                        Map.of(
-                                "http.listen_addr", "0.0.0.0:1",
-                                "http.listen_urls", "unixs://a,http://10.0.0.1:2,https://[::1]:3"));
+                withTls(Map.of("http.listen_addr", "unixs://a,http://10.0.0.1:2,https://[::1]:3"));
 
-        assertThat(config.http().listen()).hasToString("10.0.0.1:2");
+        assertThat(config.clientListen()).hasToString("10.0.0.1:2");
         assertThat(config.listenUrls(Purpose.CLIENTS)).hasSize(3);
         assertThat(config.hasClientTls()).isFalse();
     }
@@ -92,7 +89,7 @@ class ListenerConfigTest {
     @Test
     void saysWhatAUrlNeeds() {
         var settings =
-                Map.of("metrics.listen_urls", "https://a:1", "node.listen_urls", "unix:///a");
+                Map.of("metrics.listen_addr", "https://a:1", "node.listen_addr", "unix:///a");
 
         assertThatThrownBy(() -> ConfigReader.withoutFile(settings))
                 .hasMessageContaining("https://a:1 needs a certificate: set tls.cert_file")

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import org.junit.jupiter.api.Test;
 
-import java.util.Map;
-
 /// Checks the configuration rules of the OpenRaft + SurrealKV store, one test for each.
 class OpenraftStoreConfigTest {
     private static final String TWO_PEERS =
@@ -64,8 +62,8 @@ class OpenraftStoreConfigTest {
     void theirFileIsValid() throws Exception {
         var config = parse(THEIR_FILE);
 
-        assertThat(config.http().listen()).hasToString("127.0.0.1:8080");
-        assertThat(config.raft().limits().messageEntriesMax()).isEqualTo(300);
+        assertThat(config.clientListen()).hasToString("127.0.0.1:8080");
+        assertThat(config.replicationLimits().messageEntriesMax()).isEqualTo(300);
         assertThat(config.snapshots().policy().periodNanos()).isEqualTo(3_600_000_000_000L);
     }
 
@@ -92,7 +90,8 @@ class OpenraftStoreConfigTest {
     void aPortOfZeroIsRejectedOnlyWhileHttpIsOn() throws Exception {
         assertThat(problem("http.port = 0"))
                 .isEqualTo("HTTP port cannot be 0 when HTTP is enabled");
-        assertThat(parse("http.port = 0\nhttp.enabled = false").http().enabled()).isFalse();
+        assertThat(parse("http.port = 0\nhttp.enabled = false").get(Settings.HTTP_ENABLED))
+                .isFalse();
     }
 
     @Test
@@ -174,6 +173,6 @@ class OpenraftStoreConfigTest {
     }
 
     private static ServerConfig parse(String text) throws ConfigException {
-        return ConfigReader.parse("config.toml", text, Map.of());
+        return ConfigReader.read("config.toml", text, Overrides.none());
     }
 }

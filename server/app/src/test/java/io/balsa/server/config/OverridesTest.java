@@ -3,6 +3,8 @@ package io.balsa.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.server.config.Values.Effective;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,14 +30,14 @@ class OverridesTest {
                                 FILE,
                                 Overrides.none()
                                         .set("node.node_id", "5")
-                                        .option("--node-id", "node.node_id", "6")
+                                        .option("--node-id", Settings.NODE_ID, "6")
                                         .variables(both)))
                 .isEqualTo("6 from --node-id");
         assertThat(
                         id(
                                 FILE,
                                 Overrides.none()
-                                        .option("--node-id", "node.node_id", "6")
+                                        .option("--node-id", Settings.NODE_ID, "6")
                                         .set("node.node_id", "5")))
                 .isEqualTo("6 from --node-id");
     }
@@ -49,7 +51,7 @@ class OverridesTest {
         "LOG_LEVEL, debug, logging.level, \"debug\"",
         "BALSA_LOGGING_FORMAT, json, logging.format, \"json\"",
         "BALSA_RAFT_LEASE_READS, true, raft.lease_reads, true",
-        "BALSA_RAFT_CLOCK_DRIFT_MAX, 0.5, raft.clock_drift_max, 0.5",
+        "BALSA_INTERNAL_CLOCK_DRIFT_MAX, 0.5, internal.clock_drift_max, 0.5",
         "BALSA_CLUSTER_PEERS, 9=h:1, cluster.peers, \"9=h:1\"",
         "BALSA_SNAPSHOT_ENTRIES_MAX, 9, snapshot.entries_max, 9",
     })
@@ -57,8 +59,8 @@ class OverridesTest {
             String name, String value, String key, String configured) throws Exception {
         var overrides = Overrides.none().variables(Map.of(name, value));
 
-        assertThat(ConfigReader.read("c.toml", FILE, overrides).settings())
-                .contains(new EffectiveSetting(key, configured, SettingSource.VARIABLE, name));
+        assertThat(ConfigReader.read("c.toml", FILE, overrides).effective())
+                .contains(new Effective(Settings.find(key), configured, name));
     }
 
     @Test
@@ -72,12 +74,12 @@ class OverridesTest {
         var overrides =
                 Overrides.none()
                         .variables(Map.of("NODE_ID", "x", "LOG_LEVEL", "loud"))
-                        .option("--http-port", "http.port", "0")
+                        .option("--http-port", Settings.CLIENT_PORT, "0")
                         .set("raft.priority", "high");
 
         assertThatThrownBy(() -> ConfigReader.read("c.toml", FILE, overrides))
                 .hasMessageContainingAll(
-                        "NODE_ID: node.node_id must be an integer, not \"x\"",
+                        "NODE_ID: node_id must be an integer, not \"x\"",
                         "LOG_LEVEL: logging.level must be one of ",
                         "--http-port: HTTP port cannot be 0 when HTTP is enabled",
                         "--set raft.priority: raft.priority must be an integer");
@@ -116,25 +118,17 @@ class OverridesTest {
     @Test
     void thePortOverridesAnAddressOfLowerPrecedence() throws Exception {
         var file = "http.listen_addr = \"10.0.0.1:2379\"";
-        var port = Overrides.none().option("--http-port", "http.port", "8080");
+        var port = Overrides.none().option("--http-port", Settings.CLIENT_PORT, "8080");
         var read = ConfigReader.read("c.toml", file, port);
 
-        assertThat(read.config().http().listen()).hasToString("10.0.0.1:8080");
-        assertThat(read.settings())
+        assertThat(read.clientListen()).hasToString("10.0.0.1:8080");
+        assertThat(read.effective())
                 .contains(
-                        new EffectiveSetting(
-                                "http.port", "8080", SettingSource.OPTION, "--http-port"),
-                        new EffectiveSetting(
-                                "http.listen_addr",
-                                "\"10.0.0.1:8080\"",
-                                SettingSource.OPTION,
-                                "--http-port"));
+                        new Effective(Settings.CLIENT_PORT, "8080", "--http-port"),
+                        new Effective(Settings.CLIENT_LISTEN, "\"10.0.0.1:8080\"", "--http-port"));
+
         var address = Overrides.none().set("http.listen_addr", "10.0.0.2:1");
-        assertThat(
-                        ConfigReader.read("c.toml", "http.port = 8080", address)
-                                .config()
-                                .http()
-                                .listen())
+        assertThat(ConfigReader.read("c.toml", "http.port = 8080", address).clientListen())
                 .hasToString("10.0.0.2:1");
     }
 
@@ -143,7 +137,7 @@ class OverridesTest {
         var file = "[[cluster.peers]]\nnode_id = 2\naddr = \"h:1\"\n";
         var overrides = Overrides.none().set("cluster.peers", "3=h:3,4=h:4");
 
-        assertThat(ConfigReader.read("c.toml", file, overrides).config().cluster().peers())
+        assertThat(ConfigReader.read("c.toml", file, overrides).cluster().peers())
                 .extracting(peer -> peer.id().value())
                 .containsExactly(3L, 4L);
     }
@@ -151,11 +145,11 @@ class OverridesTest {
     private static String id(String text, Overrides overrides) throws ConfigException {
         var read = ConfigReader.read("c.toml", text, overrides);
         var configured =
-                read.settings().stream()
-                        .filter(each -> each.key().equals("node.node_id"))
+                read.effective().stream()
+                        .filter(each -> each.setting().equals(Settings.NODE_ID))
                         .findFirst()
                         .orElseThrow();
-        assertThat(configured.value()).isEqualTo(read.config().node().id().toString());
+        assertThat(configured.value()).isEqualTo(read.node().id().toString());
         return configured.value() + " from " + configured.place();
     }
 }

@@ -51,8 +51,9 @@ class SecurityTest {
                         directory.resolve("peers.pem"), directory.resolve("peers-key.pem"));
         assertThat(security.peers())
                 .isEqualTo(new TlsFiles(own, directory.resolve("ca.pem")).asPeer());
-        assertThat(security.admin().token()).isEqualTo(new TokenFile(directory.resolve("token")));
-        assertThat(security.admin().admitsCertificates()).isTrue();
+        assertThat(security.adminToken()).isEqualTo(new TokenFile(directory.resolve("token")));
+        assertThat(ConfigReader.withoutFile(settings).member().access().adminCertificates())
+                .isTrue();
         assertThat(security.secret()).isNotNull();
         assertThat(security.toString()).doesNotContain("0123456789abcdef", "fedcba9876543210");
     }
@@ -64,8 +65,9 @@ class SecurityTest {
         assertThat(security.clients()).isNull();
         assertThat(security.peers()).isNull();
         assertThat(security.secret()).isNull();
-        assertThat(security.admin().token()).isNull();
-        assertThat(security.admin().admitsCertificates()).isFalse();
+        assertThat(security.adminToken()).isNull();
+        assertThat(ConfigReader.withoutFile(Map.of()).member().access().adminCertificates())
+                .isFalse();
     }
 
     @ParameterizedTest
@@ -90,7 +92,7 @@ class SecurityTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "tls.min_version | 1.1 | must be \"1.2\" or \"1.3\"",
+                "tls.versions | 1.1 | must be one of 1.2, 1.3",
                 "tls.cipher_suites | TLS_RSA_WITH_AES_128_CBC_SHA | with forward secrecy",
                 "tls.auto | true | tls.auto has no effect with tls.cert_file",
                 "peer_tls.verify | none | peer_tls.trusted_ca_file has no effect",
@@ -159,7 +161,7 @@ class SecurityTest {
                 """
                         .formatted(settings.get("tls.key_file"), directory.resolve("nowhere.pem"));
 
-        assertThatThrownBy(() -> ConfigReader.parse("config.toml", text, Map.of()))
+        assertThatThrownBy(() -> ConfigReader.read("config.toml", text, Overrides.none()))
                 .hasMessageContaining("config.toml:3: tls.cert_file: ")
                 .hasMessageContaining("nowhere.pem does not exist");
     }

@@ -67,10 +67,10 @@ class IntentReaderTest {
     @CsvSource({
         "http://192.0.2.1:1, http://192.0.2.1:1",
         "http://127.0.0.1:1, http://localhost:1",
-        "http://127.0.0.2:1, http://localhost:2380 node.listen_urls=http://0.0.0.0:1",
+        "http://127.0.0.2:1, http://localhost:2380 node.listen_addr=http://0.0.0.0:1",
     })
     void acceptsAnEntryThatResolvesToWhatItAdvertises(String listed, String own) throws Exception {
-        var more = "cluster.initial_members=a=%s node.advertise_urls=%s".formatted(listed, own);
+        var more = "cluster.initial_members=a=%s node.advertise_addr=%s".formatted(listed, own);
 
         var intent = intent(config("a", more));
 
@@ -83,12 +83,12 @@ class IntentReaderTest {
             value = {
                 "cluster.initial_members=y=http://y:1 | but not this member, a",
                 "cluster.initial_members=a=http://192.0.2.1:1"
-                        + " node.advertise_urls=http://192.0.2.2:1 | but it advertises",
+                        + " node.advertise_addr=http://192.0.2.2:1 | but it advertises",
                 "cluster.initial_members=a=http://192.0.2.1:1,a=http://127.0.0.1:1"
-                        + " node.advertise_urls=http://127.0.0.1:1 | but it advertises",
+                        + " node.advertise_addr=http://127.0.0.1:1 | but it advertises",
                 "cluster.initial_members=a=http://192.0.2.1:2380"
-                        + " node.listen_urls=http://0.0.0.0:2380"
-                        + " node.advertise_urls=http://localhost:2380 | but it advertises",
+                        + " node.listen_addr=http://0.0.0.0:2380"
+                        + " node.advertise_addr=http://localhost:2380 | but it advertises",
                 "cluster.initial_members=nonsense | expected a list such as",
                 "cluster.initial_members=a=a:1 | invalid peer URL",
                 "cluster.initial_members=a=http://a:1,b=http://a:1 | two members are at a:1",

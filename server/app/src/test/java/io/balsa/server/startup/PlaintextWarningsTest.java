@@ -80,7 +80,7 @@ class PlaintextWarningsTest {
         assertThat(
                         warnings(
                                 Map.of(
-                                        "http.listen_urls",
+                                        "http.listen_addr",
                                         "http://[::1]:2379, http://10.0.0.1:2379,unix://a")))
                 .singleElement()
                 .asString()
@@ -114,7 +114,7 @@ class PlaintextWarningsTest {
     @Test
     void warnsOfALocalUrlThatNeedsNoCertificate() throws Exception {
         var settings = new HashMap<>(new TestCertificates(directory).settings("tls", "clients"));
-        settings.put("http.listen_urls", "https://10.0.0.1:2379,http://127.0.0.1:2379");
+        settings.put("http.listen_addr", "https://10.0.0.1:2379,http://127.0.0.1:2379");
         assertThat(warnings(settings)).isEmpty();
 
         settings.put("tls.client_cert_auth", "true");

@@ -68,7 +68,7 @@ class TelemetryIT {
 
     @Test
     void countsGrpcCallsAsServersInGoDo() throws Exception {
-        var server = members.alone(Map.of("metrics.extensive", "true"));
+        var server = members.alone(Map.of("internal.extensive_metrics", "true"));
         var store = KVGrpc.newBlockingStub(members.channel(server));
         var put = "grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"";
         var _ = store.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build());
@@ -101,8 +101,7 @@ class TelemetryIT {
         try {
             var endpoint =
                     "http://127.0.0.1:%d/v1/traces".formatted(collector.getAddress().getPort());
-            var server =
-                    members.alone(Map.of("tracing.enabled", "true", "tracing.endpoint", endpoint));
+            var server = members.alone(Map.of("tracing.endpoint", endpoint));
             http.send(server, "POST", "/kv/color", "blue");
             server.close();
 

@@ -136,7 +136,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
     private ServerConfig config() {
         try {
-            return ConfigReader.read(file, options.overrides()).config();
+            return ConfigReader.read(file, options.overrides());
         } catch (ConfigException failure) {
             throw CommandLineFailure.usage(String.valueOf(failure.getMessage()));
         }

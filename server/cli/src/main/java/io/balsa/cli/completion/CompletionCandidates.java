@@ -7,9 +7,7 @@ import io.balsa.cli.member.ContextFile;
 import io.balsa.client.Bytes;
 import io.balsa.client.KeyRange;
 import io.balsa.client.RangeQuery;
-import io.balsa.server.config.ConfigException;
-import io.balsa.server.config.ConfigReader;
-import io.balsa.server.config.Overrides;
+import io.balsa.server.config.Settings;
 
 import picocli.CommandLine;
 
@@ -67,13 +65,7 @@ final class CompletionCandidates {
     }
 
     private static List<String> settings() {
-        try {
-            return ConfigReader.read(null, Overrides.none()).settings().stream()
-                    .map(setting -> setting.key() + "=")
-                    .toList();
-        } catch (ConfigException impossible) {
-            throw new IllegalStateException("the default configuration is invalid", impossible);
-        }
+        return Settings.documented().stream().map(setting -> setting.key() + "=").toList();
     }
 
     /// The keys of the cluster that the line would connect to, if its last word is a key.

@@ -10,7 +10,7 @@ import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Table;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
-import io.balsa.server.config.EffectiveSetting;
+import io.balsa.server.config.Values.Effective;
 import io.balsa.server.startup.OptionalLibraries;
 
 import org.jspecify.annotations.Nullable;
@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 
 /// `balsa config check`.
 @Command(
@@ -58,11 +59,11 @@ public final class CheckCommand implements Callable<Integer> {
     public Integer call() {
         try {
             var config = ConfigReader.read(file, options.overrides());
-            OptionalLibraries.load(config.config());
+            OptionalLibraries.load(config);
             if (isQuiet) {
                 return ExitCode.OK;
             }
-            var settings = config.settings();
+            var settings = config.effective();
             var out = spec.commandLine().getOut();
             out.print(
                     switch (output.format(OutputFormat.TABLE)) {
@@ -77,46 +78,28 @@ public final class CheckCommand implements Callable<Integer> {
         }
     }
 
-    private static String table(List<EffectiveSetting> settings) {
+    private static String table(List<Effective> settings) {
         var table = new Table("key", "value", "from");
         for (var setting : settings) {
             var value = setting.value().isEmpty() ? "(none)" : setting.value();
-            table.row(setting.key(), value, setting.place());
+            table.row(setting.setting().key(), value, setting.place());
         }
         return table.text();
     }
 
-    /// An equivalent TOML file. The tables of the peers must come last.
-    private static String toml(List<EffectiveSetting> settings) {
-        var text = new StringBuilder();
-        settings.stream()
-                .filter(setting -> !setting.value().isEmpty() && !setting.key().contains("["))
-                .forEach(setting -> line(text, setting.key(), setting));
-        var table = "";
-        for (var setting : settings) {
-            var bracket = setting.key().indexOf(']');
-            if (bracket < 0) {
-                continue;
-            }
-            var own = setting.key().substring(0, bracket + 1);
-            if (!own.equals(table)) {
-                table = own;
-                text.append("\n[[%s]]\n".formatted(own.substring(0, own.indexOf('['))));
-            }
-            line(text, setting.key().substring(bracket + 2), setting);
-        }
-        return text.toString();
+    /// An equivalent TOML file.
+    private static String toml(List<Effective> settings) {
+        return settings.stream()
+                .filter(each -> !each.value().isEmpty())
+                .map(each -> "%s = %s # %s\n".formatted(each.setting(), each.value(), each.place()))
+                .collect(Collectors.joining());
     }
 
-    private static void line(StringBuilder text, String key, EffectiveSetting setting) {
-        text.append("%s = %s # %s\n".formatted(key, setting.value(), setting.place()));
-    }
-
-    private static ArrayNode json(List<EffectiveSetting> settings) {
+    private static ArrayNode json(List<Effective> settings) {
         var all = Json.array();
         for (var setting : settings) {
             all.addObject()
-                    .put("key", setting.key())
+                    .put("key", setting.setting().key())
                     .put("value", setting.value())
                     .put("from", setting.place());
         }

@@ -5,7 +5,6 @@ import io.balsa.cli.terminal.Logging;
 import io.balsa.server.RunningConfig;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigException;
-import io.balsa.server.config.ConfigReader.Reading;
 import io.balsa.server.config.ServerConfig;
 
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,7 @@ final class ConfigReload implements Runnable {
 
     /// Reads the configuration.
     interface Source {
-        Reading read() throws ConfigException;
+        ServerConfig read() throws ConfigException;
     }
 
     ConfigReload(Source source, RunningConfig running) {
@@ -56,14 +55,14 @@ final class ConfigReload implements Runnable {
         }
     }
 
-    private synchronized void apply(Reading reading) {
-        var changes = running.update(reading.settings());
+    private synchronized void apply(ServerConfig configured) {
+        var changes = running.update(configured);
         if (!changes.reloaded().isEmpty()) {
-            reloaded = reading.config();
+            reloaded = configured;
             if (server != null) {
-                server.reload(reading.config());
+                server.reload(configured);
             }
-            Logging.reload(reading.config().logging());
+            Logging.reload(configured);
             LOG.info("reloaded the configuration: {}", String.join(", ", changes.reloaded()));
         } else if (changes.pending().isEmpty()) {
             LOG.info(

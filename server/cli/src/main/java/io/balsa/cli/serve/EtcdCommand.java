@@ -3,6 +3,7 @@ package io.balsa.cli.serve;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.OutputOption;
+import io.balsa.server.api.etcd.EtcdMaintenance;
 import io.balsa.server.config.Overrides;
 
 import org.slf4j.LoggerFactory;
@@ -14,8 +15,11 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
+import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Stack;
 import java.util.concurrent.Callable;
@@ -60,9 +64,9 @@ public final class EtcdCommand implements Callable<Integer> {
         var out = spec.commandLine().getOut();
         if (flags.isOn("help")) {
             spec.commandLine().usage(out);
-            EtcdHelp.printFlags(out);
+            printFlags(out);
         } else if (flags.isOn("version")) {
-            EtcdHelp.printVersion(out, String.join(" ", spec.version()));
+            printVersion(out, String.join(" ", spec.version()));
         } else {
             return serve(flags);
         }
@@ -88,5 +92,31 @@ public final class EtcdCommand implements Callable<Integer> {
             settings.notes().forEach(log::info);
             settings.directory().importRestore(config);
         });
+    }
+
+    /// Every flag with its type, and what it does here.
+    private static void printFlags(PrintWriter out) {
+        out.printf("%nFlags (each is also a variable, such as ETCD_DATA_DIR for --data-dir):%n");
+        EtcdFlagTable.ALL.stream()
+                .sorted(Comparator.comparing(EtcdFlag::name))
+                .forEach(flag ->
+                        out.printf(
+                                "  --%s %s%n      %s%n",
+                                flag.name(), flag.type(), flag.description()));
+    }
+
+    /// etcd's four lines. Installers parse the first one to choose flags and to detect upgrades.
+    ///
+    /// @param product Balsa's own name and version
+    private static void printVersion(PrintWriter out, String product) {
+        var system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
+        var architecture = System.getProperty("os.arch");
+        out.printf("etcd Version: %s%n", EtcdMaintenance.VERSION);
+        out.printf("Git SHA: none, this is %s%n", product);
+        out.printf("Go Version: none, this is Java %s%n", Runtime.version().feature());
+        out.printf(
+                "Go OS/Arch: %s/%s%n",
+                system.replace("mac os x", "darwin"),
+                architecture.replace("x86_64", "amd64").replace("aarch64", "arm64"));
     }
 }

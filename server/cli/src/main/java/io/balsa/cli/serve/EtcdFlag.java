@@ -1,5 +1,7 @@
 package io.balsa.cli.serve;
 
+import io.balsa.server.config.Settings;
+
 import java.util.Locale;
 
 /// One of etcd's flags, and what `balsa etcd` does with it: a row of [EtcdFlagTable].
@@ -8,16 +10,12 @@ import java.util.Locale;
 record EtcdFlag(String name, EtcdValueType type, Treatment treatment) {
     static final String VARIABLE_PREFIX = "ETCD_";
 
-    /// The longest interval or timeout that Balsa's settings take: a day.
-    private static final long MILLIS_MAX = 86_400_000;
-
     sealed interface Treatment {}
 
-    /// Implemented: the value is copied to the setting `key`, a duration as milliseconds. Zero and
-    /// the empty value leave the setting at its default.
-    ///
-    /// @param max the setting's maximum, to which a larger number is lowered
-    record Copied(String key, long max) implements Treatment {}
+    /// Implemented: the value is copied to the row of [Settings] that names this flag, a duration
+    /// as milliseconds. Zero and the empty value leave the setting at its default, and a number
+    /// above its maximum is lowered.
+    record Copied() implements Treatment {}
 
     /// Implemented by code, which takes the value from [EtcdFlags].
     record Translated() implements Treatment {}
@@ -36,13 +34,8 @@ record EtcdFlag(String name, EtcdValueType type, Treatment treatment) {
     /// variable or in a file. Many configurations carry it along without needing it.
     record Removed(String alternative) implements Treatment {}
 
-    static EtcdFlag copied(String name, EtcdValueType type, String key) {
-        return copied(
-                name, type, key, type == EtcdValueType.DURATION ? MILLIS_MAX : Long.MAX_VALUE);
-    }
-
-    static EtcdFlag copied(String name, EtcdValueType type, String key, long max) {
-        return new EtcdFlag(name, type, new Copied(key, max));
+    static EtcdFlag copied(String name, EtcdValueType type) {
+        return new EtcdFlag(name, type, new Copied());
     }
 
     static EtcdFlag translated(String name, EtcdValueType type) {
@@ -73,8 +66,10 @@ record EtcdFlag(String name, EtcdValueType type, Treatment treatment) {
     /// What the flag does here, for the help and the documentation.
     String description() {
         return switch (treatment) {
-            case Copied(var key, _) -> "sets " + key;
-            case Translated _ -> "implemented";
+            case Copied _, Translated _ -> {
+                var setting = Settings.ofEtcdFlag(name);
+                yield setting == null || setting.isInternal() ? "implemented" : "sets " + setting;
+            }
             case Renamed(var current) -> "the same as --" + current;
             case Ignored(var reason) -> "no effect: " + reason;
             case Refused(var alternative) -> "refused unless off: " + alternative;

@@ -43,9 +43,6 @@ final class EtcdFlagTable {
     private static final String NO_PROXY = "this is a member, not a v2 proxy";
     private static final String ANCIENT = "etcd ignores it too";
 
-    private static final long COUNT_MAX = 64 << 20;
-    static final long SIZE_MAX = 1L << 40;
-
     static final List<EtcdFlag> ALL =
             Stream.of(
                             member(),
@@ -75,21 +72,14 @@ final class EtcdFlagTable {
                 renamed("h", SWITCH, "help"),
                 translated("name", TEXT),
                 translated("data-dir", TEXT),
-                copied("heartbeat-interval", NUMBER, "raft.heartbeat_interval_ms"),
-                copied("election-timeout", NUMBER, "raft.election_timeout_ms"),
+                copied("heartbeat-interval", NUMBER),
+                copied("election-timeout", NUMBER),
                 ignored("initial-election-tick-advance", SWITCH, "elections do not count ticks"),
                 ignored("pre-vote", SWITCH, "pre-vote is always on"),
-                copied("max-txn-ops", NUMBER, "limits.txn_operations_max", COUNT_MAX),
-                copied("max-request-bytes", NUMBER, "limits.request_bytes_max", COUNT_MAX),
-                copied(
-                        "max-concurrent-streams",
-                        NUMBER,
-                        "limits.calls_per_connection_max",
-                        COUNT_MAX),
-                copied(
-                        "watch-progress-notify-interval",
-                        DURATION,
-                        "limits.watch_progress_interval_ms"),
+                copied("max-txn-ops", NUMBER),
+                copied("max-request-bytes", NUMBER),
+                copied("max-concurrent-streams", NUMBER),
+                copied("watch-progress-notify-interval", DURATION),
                 ignored("feature-gates", LIST, "what they enable is always on, or not needed"),
                 ignored("downgrade-check-time", DURATION, "Balsa has no downgrade API"));
     }
@@ -104,20 +94,20 @@ final class EtcdFlagTable {
                 ignored("socket-reuse-port", SWITCH, "a port belongs to one member"),
                 ignored("socket-reuse-address", SWITCH, "a port can always be bound again at once"),
                 ignored("grpc-keepalive-min-time", DURATION, "clients may ping at any interval"),
-                copied("grpc-keepalive-interval", DURATION, "limits.keepalive_interval_ms"),
-                copied("grpc-keepalive-timeout", DURATION, "limits.keepalive_timeout_ms"),
+                copied("grpc-keepalive-interval", DURATION),
+                copied("grpc-keepalive-timeout", DURATION),
                 ignored("raft-read-timeout", DURATION, PEER_TIMEOUT),
                 ignored("raft-write-timeout", DURATION, PEER_TIMEOUT));
     }
 
     private static List<EtcdFlag> storage() {
         return List.of(
-                copied("wal-dir", TEXT, "storage.log_dir"),
-                copied("snapshot-count", NUMBER, "snapshot.entries_max", SIZE_MAX),
-                copied("snapshot-catchup-entries", NUMBER, "raft.log_retention_entries", SIZE_MAX),
+                copied("wal-dir", TEXT),
+                copied("snapshot-count", NUMBER),
+                copied("snapshot-catchup-entries", NUMBER),
                 ignored("max-snapshots", NUMBER, PURGED),
                 ignored("max-wals", NUMBER, PURGED),
-                copied("quota-backend-bytes", SIGNED, "limits.store_bytes_max", SIZE_MAX),
+                copied("quota-backend-bytes", SIGNED),
                 translated("auto-compaction-mode", TEXT),
                 translated("auto-compaction-retention", TEXT),
                 ignored("compaction-batch-limit", SIGNED, COMPACTION),
@@ -135,16 +125,16 @@ final class EtcdFlagTable {
     private static List<EtcdFlag> clustering() {
         return List.of(
                 translated("initial-advertise-peer-urls", LIST),
-                copied("advertise-client-urls", LIST, "http.advertise_urls"),
+                copied("advertise-client-urls", LIST),
                 translated("initial-cluster", TEXT),
                 translated("initial-cluster-state", TEXT),
-                copied("initial-cluster-token", TEXT, "cluster.name"),
-                copied("strict-reconfig-check", SWITCH, "cluster.strict_reconfig_check"),
+                copied("initial-cluster-token", TEXT),
+                copied("strict-reconfig-check", SWITCH),
                 ignored("max-learners", SIGNED, "the number of learners is not limited"),
-                copied("discovery-srv", TEXT, "cluster.discovery_srv"),
-                copied("discovery-srv-name", TEXT, "cluster.discovery_srv_name"),
+                copied("discovery-srv", TEXT),
+                copied("discovery-srv-name", TEXT),
                 // For disaster recovery.
-                copied("force-new-cluster", SWITCH, "cluster.force_new"));
+                copied("force-new-cluster", SWITCH));
     }
 
     /// Without its discovery service, each member would found a cluster of its own.

@@ -27,11 +27,11 @@ final class EtcdFlags {
 
     /// The value of a flag.
     ///
-    /// @param value normalized by the flag's type
+    /// @param value parsed by the flag's type
     /// @param place the flag, variable or key as the user wrote it
-    record Given(EtcdFlag flag, String value, String place) {
+    record Given(EtcdFlag flag, Object value, String place) {
         boolean isOff() {
-            return flag.type().isOff(value);
+            return Set.of(false, 0L, "", "off").contains(value);
         }
 
         boolean isOnCommandLine() {
@@ -55,7 +55,7 @@ final class EtcdFlags {
             return flags;
         }
         flags.values.keySet().removeAll(COMMANDS);
-        var file = flags.take(FILE, "");
+        var file = flags.takeText(FILE, "");
         file = file.isEmpty() ? environment.getOrDefault("ETCD_CONFIG_FILE", "") : file;
         if (file.isEmpty()) {
             flags.readVariables(environment);
@@ -166,7 +166,7 @@ final class EtcdFlags {
     private void put(EtcdFlag written, String value, String place) {
         var flag = current(written);
         try {
-            values.put(flag.name(), new Given(flag, flag.type().normalize(value), place));
+            values.put(flag.name(), new Given(flag, flag.type().parse(value), place));
         } catch (IllegalArgumentException invalid) {
             throw CommandLineFailure.usage(
                     "%s %s, not '%s'".formatted(place, invalid.getMessage(), value));
@@ -174,7 +174,7 @@ final class EtcdFlags {
     }
 
     /// Removes and returns a flag's value; null if it is not set.
-    @Nullable String take(String flag) {
+    @Nullable Object take(String flag) {
         if (EtcdFlagTable.find(flag) == null) {
             throw new IllegalArgumentException("etcd has no flag --" + flag);
         }
@@ -183,14 +183,17 @@ final class EtcdFlags {
     }
 
     /// Removes and returns a flag's value, or the default.
-    String take(String flag, String defaultValue) {
-        var value = take(flag);
-        return value == null ? defaultValue : value;
+    String takeText(String flag, String byDefault) {
+        return take(flag) instanceof String text ? text : byDefault;
+    }
+
+    long takeNumber(String flag, long byDefault) {
+        return take(flag) instanceof Long number ? number : byDefault;
     }
 
     /// Removes and returns a switch's value, or the default.
     boolean takeSwitch(String flag, boolean byDefault) {
-        return Boolean.parseBoolean(take(flag, String.valueOf(byDefault)));
+        return take(flag) instanceof Boolean isOn ? isOn : byDefault;
     }
 
     /// Whether a flag is set to a value that does not mean "off".

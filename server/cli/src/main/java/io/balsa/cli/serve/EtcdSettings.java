@@ -2,6 +2,10 @@ package io.balsa.cli.serve;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+
 import io.balsa.cli.serve.EtcdFlag.Copied;
 import io.balsa.cli.serve.EtcdFlag.Ignored;
 import io.balsa.cli.serve.EtcdFlag.Refused;
@@ -11,6 +15,9 @@ import io.balsa.cli.serve.EtcdFlag.Translated;
 import io.balsa.cli.serve.EtcdFlags.Given;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.server.config.Overrides;
+import io.balsa.server.config.Setting;
+import io.balsa.server.config.SettingType;
+import io.balsa.server.config.Settings;
 import io.balsa.server.startup.StartException;
 import io.balsa.server.startup.etcd.EtcdDataDirectory;
 
@@ -21,13 +28,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Translates etcd's flags to the settings of a Balsa member.
 final class EtcdSettings {
     private static final String PEER_URL = "http://localhost:2380";
+    private static final String ROTATION = "log-rotation-config-json";
+    private static final long ROTATION_MEBIBYTES = 100;
 
-    private final Map<String, String> settings = new LinkedHashMap<>();
+    private final Map<Setting<?>, Object> settings = new LinkedHashMap<>();
     private final Map<String, String> places = new HashMap<>();
     private final List<String> notes = new ArrayList<>();
     private final EtcdFlags flags;
@@ -46,8 +57,8 @@ final class EtcdSettings {
         return settings;
     }
 
-    /// Values by the keys of Balsa's configuration.
-    Map<String, String> values() {
+    /// The literal of each setting that the flags set.
+    Map<Setting<?>, Object> values() {
         return settings;
     }
 
@@ -58,8 +69,9 @@ final class EtcdSettings {
         var variables = new HashMap<>(environment);
         variables.keySet().removeIf(name -> !name.startsWith("BALSA_"));
         var overrides = Overrides.none().variables(variables);
-        settings.forEach((key, value) ->
-                overrides.option(places.getOrDefault(key, "etcd's flags"), key, value));
+        settings.forEach((setting, value) ->
+                overrides.option(
+                        places.getOrDefault(setting.etcdFlag(), "etcd's flags"), setting, value));
         return overrides;
     }
 
@@ -74,47 +86,48 @@ final class EtcdSettings {
 
     private void translate() {
         flags.rest().forEach(this::applyTable);
-        var name = flags.take("name", "default");
-        var dataDir = flags.take("data-dir", "");
+        var name = flags.takeText("name", "default");
+        var dataDir = flags.takeText("data-dir", "");
         var directory = dataDir.isEmpty() ? name + ".etcd" : dataDir;
         useDirectory(Path.of(directory));
-        new EtcdTokens(flags, settings, notes).translate();
-        var own = flags.take("initial-advertise-peer-urls", PEER_URL);
+        tokens();
+        var own = flags.takeText("initial-advertise-peer-urls", PEER_URL);
         cluster(name, own);
         var advertised = EtcdUrls.parse("initial-advertise-peer-urls", own);
         var tls = new EtcdTls(flags, settings);
         tls.peers(listenForPeers(advertised.preferredByPeers()), List.of(advertised));
         tls.clients(listenForClients());
-        if (settings.containsKey("tls.auto")) {
+        if (settings.containsKey(Settings.AUTO_TLS)) {
             // Where etcd has the certificate, because clients are given that path.
-            put("tls.auto_dir", Path.of(directory, "fixtures", "client").toString());
+            put(Settings.AUTO_TLS_DIR, Path.of(directory, "fixtures", "client").toString());
         }
-        put("http.health_details", "false");
-        new EtcdWebAccess(flags, settings, notes).translate();
-        new EtcdTelemetry(flags, settings, notes).translate();
+        put(Settings.AS_ETCD, true);
+        webAccess();
+        telemetry();
         compaction();
         flags.rest().forEach(given -> notes.add(given.place() + " has no effect with these flags"));
     }
 
     /// Rejects a directory with data of etcd before anything is written to it.
     private void useDirectory(Path root) {
-        var wal = settings.get("storage.log_dir");
+        var wal = (String) settings.get(Settings.LOG_DIR);
         dataDirectory = new EtcdDataDirectory(root, wal == null ? null : Path.of(wal));
         try {
             dataDirectory.check();
         } catch (StartException foreign) {
             throw CommandLineFailure.failed(String.valueOf(foreign.getMessage()), foreign);
         }
-        settings.put("node.data_dir", dataDirectory.data().toString());
+        put(Settings.DATA_DIR, dataDirectory.data().toString());
     }
 
     /// Takes the value, unless the table leaves it to the code.
     private void applyTable(Given given) {
+        places.put(given.flag().name(), given.place());
         switch (given.flag().treatment()) {
             case Translated _, Renamed _ -> {
                 return;
             }
-            case Copied setting -> copy(given, setting);
+            case Copied _ -> copy(given, requireNonNull(Settings.ofEtcdFlag(given.flag().name())));
             case Ignored(var reason) -> notes.add(given.place() + " has no effect: " + reason);
             case Refused(var alternative) -> refuse(given, alternative);
             case Removed(var alternative) when given.isOnCommandLine() ->
@@ -128,26 +141,23 @@ final class EtcdSettings {
         var _ = flags.take(given.flag().name());
     }
 
-    private void copy(Given given, Copied setting) {
-        places.put(setting.key(), given.place());
-        switch (given.flag().type()) {
-            case SWITCH, TEXT, LIST, OBSOLETE -> put(setting.key(), given.value());
-            case NUMBER, SIGNED -> copy(given, Long.parseLong(given.value()), setting);
-            case DURATION ->
-                    copy(given, Math.ceilDiv(Long.parseLong(given.value()), 1_000_000), setting);
+    private void copy(Given given, Setting<?> setting) {
+        if (!(given.value() instanceof Long value)) {
+            put(setting, given.value());
+            return;
         }
-    }
-
-    private void copy(Given given, long number, Copied setting) {
-        if (number > setting.max()) {
+        long number =
+                given.flag().type() == EtcdValueType.DURATION
+                        ? Math.ceilDiv(value, 1_000_000)
+                        : value;
+        if (number > setting.type().max()) {
             notes.add(
-                    "%s is lowered to the maximum of %s, %d"
-                            .formatted(given.place(), setting.key(), setting.max()));
+                    "%s is lowered to its maximum, %d"
+                            .formatted(given.place(), setting.type().max()));
         } else if (number < 0) {
-            notes.add(
-                    "%s is negative: %s keeps its default".formatted(given.place(), setting.key()));
+            notes.add("%s is negative, and keeps its default".formatted(given.place()));
         }
-        put(setting.key(), number > 0 ? "" + Math.min(number, setting.max()) : null);
+        putNumber(setting, number);
     }
 
     private static void refuse(Given given, String alternative) {
@@ -156,80 +166,89 @@ final class EtcdSettings {
         }
     }
 
-    private void put(String key, @Nullable String value) {
-        if (value != null && !value.isEmpty()) {
-            settings.put(key, value);
+    /// Leaves the default if `literal` is null or empty. Returns whether it has set the setting.
+    private boolean put(Setting<?> setting, @Nullable Object literal) {
+        if (literal == null || literal.equals("") || literal.equals(List.of())) {
+            return false;
         }
+        settings.put(setting, literal);
+        return true;
+    }
+
+    /// Leaves the default unless `number` is positive.
+    private void putNumber(Setting<?> setting, long number) {
+        put(setting, number > 0 ? Math.min(number, setting.type().max()) : null);
     }
 
     /// The list is passed on unread, because it only counts if the data directory is empty.
     private void cluster(String name, String own) {
-        settings.put("node.name", name.isEmpty() ? "default" : name);
-        settings.put("node.advertise_urls", own);
-        settings.put("autopilot.enabled", "false");
-        settings.put("admin.self_join", "false");
-        var list = flags.take("initial-cluster", "");
+        put(Settings.NAME, name.isEmpty() ? "default" : name);
+        put(Settings.PEER_ADVERTISE, own);
+        put(Settings.AUTOPILOT, false);
+        put(Settings.SELF_JOIN, false);
+        var list = flags.takeText("initial-cluster", "");
         var isDefault = list.isEmpty() || list.equals("default=" + PEER_URL);
         if (!isDefault) {
-            settings.put("cluster.initial_members", list);
-        } else if (!settings.containsKey("cluster.discovery_srv")) {
-            var member = settings.get("node.name") + "=";
-            settings.put("cluster.initial_members", member + own.replace(",", "," + member));
+            put(Settings.INITIAL_MEMBERS, list);
+        } else if (!settings.containsKey(Settings.DISCOVERY_SRV)) {
+            var member = settings.get(Settings.NAME) + "=";
+            put(Settings.INITIAL_MEMBERS, member + own.replace(",", "," + member));
         }
-        var state = flags.take("initial-cluster-state", "new");
+        var state = flags.takeText("initial-cluster-state", "new");
         if (!state.matches("new|existing|")) {
             throw CommandLineFailure.usage(
                     "--initial-cluster-state must be new or existing, not '%s'".formatted(state));
         }
-        settings.put("cluster.join", String.valueOf(state.equals("existing")));
+        put(Settings.JOIN, state.equals("existing"));
     }
 
     /// Returns the URLs that share the TLS flags for clients.
     private List<EtcdUrls> listenForClients() {
         var flag = "listen-client-urls";
         var clients =
-                EtcdUrls.parse(flag, flags.take(flag, "http://localhost:2379"))
-                        .advertisedFirst(settings.getOrDefault("http.advertise_urls", ""));
-        put("http.listen_urls", clients.toString());
+                EtcdUrls.parse(flag, flags.takeText(flag, "http://localhost:2379"))
+                        .advertisedFirst(
+                                (String) settings.getOrDefault(Settings.CLIENT_ADVERTISE, ""));
+        put(Settings.CLIENT_LISTEN, clients.urls());
         return List.of(
                 clients,
-                listenIfAny("listen-client-http-urls", "http.http_only_urls"),
-                listenIfAny("listen-metrics-urls", "metrics.listen_urls"));
+                listenIfAny(Settings.HTTP_ONLY_LISTEN),
+                listenIfAny(Settings.METRICS_LISTEN));
     }
 
-    private EtcdUrls listenIfAny(String flag, String key) {
-        var list = flags.take(flag, "");
+    private EtcdUrls listenIfAny(Setting<?> key) {
+        var flag = requireNonNull(key.etcdFlag());
+        var list = flags.takeText(flag, "");
         var urls = list.isEmpty() ? new EtcdUrls(flag, List.of()) : EtcdUrls.parse(flag, list);
-        put(key, urls.toString());
+        put(key, urls.urls());
         return urls;
     }
 
     /// The member connects to its peers with the scheme of the first URL.
     private EtcdUrls listenForPeers(String advertised) {
         var flag = "listen-peer-urls";
-        var urls = EtcdUrls.parse(flag, flags.take(flag, PEER_URL)).advertisedFirst(advertised);
-        put("node.listen_urls", urls.toString());
+        var urls = EtcdUrls.parse(flag, flags.takeText(flag, PEER_URL)).advertisedFirst(advertised);
+        put(Settings.PEER_LISTEN, urls.urls());
         return urls;
     }
 
     private void compaction() {
-        var mode = flags.take("auto-compaction-mode", "");
+        var mode = flags.takeText("auto-compaction-mode", "");
         if (!mode.matches("|periodic|revision")) {
             throw CommandLineFailure.usage(
                     "--auto-compaction-mode must be periodic or revision, not '%s'"
                             .formatted(mode));
         }
-        var retention = flags.take("auto-compaction-retention", "");
+        var retention = flags.takeText("auto-compaction-retention", "");
         if (retention.isEmpty()) {
             return;
         }
         if (mode.equals("revision")) {
             // As in etcd, a duration counts as that many revisions as it has nanoseconds.
-            var revisions = Math.min(retentionNanos(retention, "ns"), EtcdFlagTable.SIZE_MAX);
-            put("history.retention_revisions", revisions > 0 ? "" + revisions : null);
+            putNumber(Settings.HISTORY_REVISIONS, retentionNanos(retention, "ns"));
         } else {
             var seconds = Math.ceilDiv(retentionNanos(retention, "h"), 1_000_000_000);
-            put("history.retention_secs", seconds > 0 ? "" + seconds : null);
+            putNumber(Settings.HISTORY_TIME, seconds);
         }
     }
 
@@ -243,5 +262,186 @@ final class EtcdSettings {
                     "--auto-compaction-retention %s, or a number, not '%s'"
                             .formatted(invalid.getMessage(), retention));
         }
+    }
+
+    // ---- Tokens ----
+
+    private void tokens() {
+        var parts = List.of(flags.takeText("auth-token", "simple").split(",", -1));
+        var options = tokenOptions(parts.subList(1, parts.size()));
+        switch (parts.getFirst()) {
+            case "simple" -> putNumber(Settings.TOKEN_TTL, flags.takeNumber("auth-token-ttl", 0));
+            case "jwt" -> jwt(options);
+            case "" -> {
+                notes.add("--auth-token is empty: unlike in etcd, users can log in and get tokens");
+                putNumber(Settings.TOKEN_TTL, flags.takeNumber("auth-token-ttl", 0));
+            }
+            default ->
+                    throw invalidToken(
+                            "use simple, or jwt,priv-key=FILE,sign-method=METHOD, not "
+                                    + parts.getFirst());
+        }
+        options.keySet().forEach(name -> notes.add("--auth-token: " + name + " has no effect"));
+    }
+
+    private static Map<String, String> tokenOptions(List<String> given) {
+        var options = new LinkedHashMap<String, String>();
+        for (var option : given) {
+            var sides = option.split("=", -1);
+            if (sides.length != 2 || options.put(sides[0], sides[1]) != null) {
+                throw invalidToken("each option must be NAME=VALUE, and given once: " + option);
+            }
+        }
+        return options;
+    }
+
+    /// Removes the options that it knows.
+    private void jwt(Map<String, String> options) {
+
+        if (!put(Settings.TOKEN_KIND, options.remove("sign-method"))
+                || "simple".equalsIgnoreCase("" + settings.get(Settings.TOKEN_KIND))) {
+            throw invalidToken("jwt needs a sign-method, such as RS256");
+        }
+        put(Settings.JWT_PRIVATE_KEY_FILE, options.remove("priv-key"));
+        put(Settings.JWT_PUBLIC_KEY_FILE, options.remove("pub-key"));
+        var ttl = options.remove("ttl");
+        if (ttl != null && !ttl.isEmpty()) {
+            try {
+                var millis = EtcdValueType.parseDuration(ttl).toMillis();
+                put(Settings.TOKEN_TTL, Math.ceilDiv(millis, 1_000));
+            } catch (IllegalArgumentException _) {
+                throw invalidToken("ttl must be a duration, such as 10m, not " + ttl);
+            }
+        }
+    }
+
+    private static CommandLineFailure invalidToken(String problem) {
+        return CommandLineFailure.usage("--auth-token: " + problem);
+    }
+
+    // ---- Browsers ----
+
+    /// By default etcd lets every page that an operator's browser opens read and write the store.
+    /// Balsa does so only when told to, and says that at startup.
+    private void webAccess() {
+        if (!flags.takeSwitch("enable-grpc-gateway", true)) {
+            // Balsa's own HTTP routes and its console would reach the data as well.
+            put(Settings.MONITORING_ONLY, true);
+        }
+        var origins = take("cors").map(origin -> origin.replaceFirst("/$", "")).toList();
+        if (origins.isEmpty()) {
+            notes.add("unlike etcd, cross-origin requests are rejected; --cors='*' allows them");
+        } else {
+            put(Settings.CORS_ORIGINS, origins);
+        }
+        var hosts = take("host-whitelist").toList();
+        if (hosts.isEmpty()) {
+            notes.add(
+                    "unlike etcd, plaintext HTTP requests for unknown public host names are"
+                            + " rejected; --host-whitelist='*' allows them");
+            return;
+        }
+        // What has a colon is an IPv6 address, which needs no entry.
+        var names = hosts.stream().filter(host -> !host.contains(":")).toList();
+        put(Settings.HTTP_HOSTS, names);
+        if (!hosts.contains("*")) {
+            notes.add(
+                    "--host-whitelist: IP addresses, the members' names and private names are"
+                            + " allowed too, because DNS rebinding cannot use them");
+        }
+    }
+
+    private Stream<String> take(String flag) {
+        return SettingType.split(flags.takeText(flag, "")).stream();
+    }
+
+    // ---- Logs, metrics and traces ----
+
+    private void telemetry() {
+        logLevel();
+        logFormat();
+        logOutputs();
+        if (flags.takeText("metrics", "basic").equals("extensive")) {
+            put(Settings.EXTENSIVE_METRICS, true);
+        }
+        if (flags.takeSwitch("enable-log-rotation", false)) {
+            logRotation();
+        }
+        if (flags.takeSwitch("enable-distributed-tracing", false)) {
+            tracing();
+        }
+    }
+
+    private void logLevel() {
+        var given = flags.takeText("log-level", "").toLowerCase(Locale.ROOT);
+        var level =
+                switch (given) {
+                    case "", "debug", "info", "warn", "error" -> given;
+                    case "warning" -> "warn";
+                    case "dpanic", "panic", "fatal" -> "error";
+                    default ->
+                            throw CommandLineFailure.usage(
+                                    "--log-level must be debug, info, warn, error, panic or fatal,"
+                                            + " not '%s'".formatted(given));
+                };
+        if (flags.takeSwitch("debug", false)) {
+            put(Settings.LOG_LEVEL, "debug");
+        } else if (!level.isEmpty()) {
+            put(Settings.LOG_LEVEL, level);
+        }
+    }
+
+    private void logFormat() {
+        var format = flags.takeText("log-format", "");
+        switch (format) {
+            case "" -> {}
+            case "json" -> put(Settings.LOG_FORMAT, "json");
+            case "console" -> put(Settings.LOG_FORMAT, "text");
+            default ->
+                    throw CommandLineFailure.usage(
+                            "--log-format must be json or console, not '%s'".formatted(format));
+        }
+    }
+
+    /// systemd writes a service's stderr to the journal.
+    private void logOutputs() {
+        put(
+                Settings.LOG_OUTPUTS,
+                take("log-outputs")
+                        .map(each -> each.matches("default|systemd/journal") ? "stderr" : each)
+                        .toList());
+    }
+
+    private void logRotation() {
+        var config = json(flags.takeText(ROTATION, "{}"));
+        var size = config.path("maxsize").asLong();
+        put(Settings.LOG_FILE_BYTES, (size > 0 ? size : ROTATION_MEBIBYTES) << 20);
+        put(Settings.LOG_DAYS, config.path("maxage").asLong());
+        put(Settings.LOG_FILES, config.path("maxbackups").asLong());
+        if (config.path("compress").asBoolean()) {
+            notes.add("--%s: rotated files are not compressed".formatted(ROTATION));
+        }
+    }
+
+    /// Go matches keys regardless of case.
+    private static JsonNode json(String text) {
+        try {
+            return new JsonMapper().readTree(text.toLowerCase(Locale.ROOT));
+        } catch (JsonProcessingException invalid) {
+            throw CommandLineFailure.usage(
+                    "--%s is not valid JSON: %s".formatted(ROTATION, invalid.getOriginalMessage()));
+        }
+    }
+
+    /// etcd exports by OTLP/gRPC, and Balsa by OTLP/HTTP, which collectors serve on the next port.
+    private void tracing() {
+        var address = flags.takeText("distributed-tracing-address", "localhost:4317");
+        var endpoint = "http://%s/v1/traces".formatted(address.replaceFirst(":4317$", ":4318"));
+        var perMillion = flags.takeNumber("distributed-tracing-sampling-rate", 0);
+
+        put(Settings.TRACING_ENDPOINT, endpoint);
+        put(Settings.TRACING_RATIO, perMillion / 1e6);
+        put(Settings.TRACING_SERVICE, flags.takeText("distributed-tracing-service-name", "etcd"));
+        notes.add("traces are sent by OTLP/HTTP, not OTLP/gRPC, to " + endpoint);
     }
 }

@@ -1,13 +1,16 @@
 package io.balsa.cli.serve;
 
 import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.server.config.Setting;
+import io.balsa.server.config.Settings;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// Translates etcd's TLS flags.
@@ -32,34 +35,30 @@ final class EtcdTls {
             "TLS_RSA_WITH_AES_(128_CBC_SHA|128_CBC_SHA256|256_CBC_SHA|128_GCM_SHA256"
                     + "|256_GCM_SHA384)|TLS_(ECDHE_)?(RSA|ECDSA)_WITH_(RC4_128|3DES_EDE_CBC)_SHA";
 
-    private static final String AUTHORITIES = "trusted_ca_file";
-
     private final EtcdFlags flags;
-    private final Map<String, String> settings;
+    private final Map<Setting<?>, Object> settings;
 
-    /// Settings that both ports share, by their keys without the section.
-    private final Map<String, String> shared = new TreeMap<>();
+    /// The settings that both ports share, once one of them has TLS.
+    private final Map<Setting<?>, Object> shared = new LinkedHashMap<>();
 
     /// Consumes its flags from `flags`, and adds to `settings`.
-    EtcdTls(EtcdFlags flags, Map<String, String> settings) {
+    EtcdTls(EtcdFlags flags, Map<Setting<?>, Object> settings) {
         this.flags = flags;
         this.settings = settings;
-        shared.put("check_own_certificate", "false"); // etcd starts with any.
         var min = version("tls-min-version", "1.2");
         var max = version("tls-max-version", "1.3");
         if (min.compareTo(max) > 0) {
             throw CommandLineFailure.usage("--tls-min-version is above --tls-max-version");
         }
-        shared.put("min_version", min);
-        shared.put("max_version", max);
-        var suites = flags.take("cipher-suites", "");
+        shared.put(Settings.TLS_VERSIONS, List.of(min, max));
+        var suites = flags.takeText("cipher-suites", "");
         if (!suites.isEmpty()) {
             cipherSuites(suites, min, max);
         }
     }
 
     private String version(String flag, String defaultValue) {
-        var value = flags.take(flag, "");
+        var value = flags.takeText(flag, "");
         if (!value.matches("|TLS1\\.[23]")) {
             throw CommandLineFailure.usage(
                     "--%s must be TLS1.2 or TLS1.3, not '%s'".formatted(flag, value));
@@ -83,9 +82,9 @@ final class EtcdTls {
             }
         }
         if (!usable.isEmpty()) {
-            shared.put("cipher_suites", String.join(",", usable));
+            shared.put(Settings.CIPHER_SUITES, usable);
         } else if (max.equals("1.3")) {
-            shared.put("min_version", "1.3"); // TLS 1.2 is left without a suite.
+            shared.put(Settings.TLS_VERSIONS, List.of("1.3")); // TLS 1.2 is left without a suite.
         } else {
             throw CommandLineFailure.usage(
                     "--cipher-suites has no suite for TLS 1.2: add one such as"
@@ -97,13 +96,13 @@ final class EtcdTls {
     ///
     /// @param listen the URLs for clients and metrics
     void clients(List<EtcdUrls> listen) {
-        var port = new Port("tls.");
-        var hasCertificate = port.copy("cert-file", "cert_file");
-        var hasKey = port.copy("key-file", "key_file");
-        var hasAuthorities = port.copy("trusted-ca-file", AUTHORITIES);
-        port.copy("client-crl-file", "crl_file");
-        port.copy("client-cert-allowed-cn", "allowed_common_names");
-        port.copy("client-cert-allowed-hostname", "allowed_hosts");
+        var port = new Port(Settings.CA_FILE);
+        var hasCertificate = port.copy(Settings.CERT_FILE);
+        var hasKey = port.copy(Settings.KEY_FILE);
+        var hasAuthorities = port.copy(Settings.CA_FILE);
+        port.copy(Settings.CRL_FILE);
+        port.copy(Settings.ALLOWED_NAMES);
+        port.copy(Settings.ALLOWED_HOSTS);
         var authenticates = port.takeSwitch("client-cert-auth");
         var isAuto = port.takeAuto("auto-tls", hasCertificate || hasKey);
         var urls = listen.stream().filter(EtcdUrls::isTls).findFirst().orElse(listen.getFirst());
@@ -129,17 +128,17 @@ final class EtcdTls {
     /// user.
     private static void requireClientCertificates(
             Port port, boolean hasAuthorities, boolean authenticates) {
-        port.put("client_cert_auth", "true");
-        port.put("common_name_is_user", String.valueOf(authenticates));
+        port.put(Settings.CLIENT_CERT_AUTH, true);
+        port.put(Settings.COMMON_NAME_IS_USER, authenticates);
         if (!hasAuthorities) {
-            port.trustSystem("trusted-ca-file");
+            port.trustSystem();
         }
     }
 
     private void generateCertificate(Port port, boolean hasAuthorities) {
-        port.put("auto", "true");
-        var years = Long.parseUnsignedLong(flags.take("self-signed-cert-validity", "1"));
-        port.put("auto_validity_days", String.valueOf(Math.clamp(years, 1, 1_000) * 365));
+        port.put(Settings.AUTO_TLS, true);
+        var years = flags.takeNumber("self-signed-cert-validity", 1);
+        port.put(Settings.AUTO_TLS_DAYS, Math.clamp(years, 1, 1_000) * 365L);
         if (hasAuthorities) {
             flags.warnings()
                     .add(
@@ -152,15 +151,15 @@ final class EtcdTls {
     ///
     /// @param advertised the URLs at which members connect to each other
     void peers(EtcdUrls listen, List<EtcdUrls> advertised) {
-        var port = new Port("peer_tls.");
-        var hasCertificate = port.copy("peer-cert-file", "cert_file");
-        var hasKey = port.copy("peer-key-file", "key_file");
-        var hasAuthorities = port.copy("peer-trusted-ca-file", AUTHORITIES);
-        port.copy("peer-client-cert-file", "client_cert_file");
-        port.copy("peer-client-key-file", "client_key_file");
-        port.copy("peer-crl-file", "crl_file");
-        port.copy("peer-cert-allowed-cn", "allowed_common_names");
-        port.copy("peer-cert-allowed-hostname", "allowed_hosts");
+        var port = new Port(Settings.PEER_CA_FILE);
+        var hasCertificate = port.copy(Settings.PEER_CERT_FILE);
+        var hasKey = port.copy(Settings.PEER_KEY_FILE);
+        var hasAuthorities = port.copy(Settings.PEER_CA_FILE);
+        port.copy(Settings.OUTBOUND_CERT_FILE);
+        port.copy(Settings.OUTBOUND_KEY_FILE);
+        port.copy(Settings.PEER_CRL_FILE);
+        port.copy(Settings.PEER_ALLOWED_NAMES);
+        port.copy(Settings.PEER_ALLOWED_HOSTS);
         var authenticates = port.takeSwitch("peer-client-cert-auth");
         var isAuto = port.takeAuto("peer-auto-tls", hasCertificate || hasKey);
         checkPeerUrls(listen, advertised, hasCertificate || isAuto);
@@ -170,15 +169,15 @@ final class EtcdTls {
         }
         if (isAuto) {
             port.dropRestrictions("members verify no certificate with --peer-auto-tls");
-            port.put("auto", "true");
+            port.put(Settings.PEER_AUTO_TLS, true);
         } else if (hasAuthorities || authenticates) {
             var skipsAddress = flags.takeSwitch("peer-skip-client-san-verification", false);
-            port.put("verify", skipsAddress ? "mutual" : "address");
+            port.put(Settings.PEER_VERIFY, skipsAddress ? "mutual" : "address");
         } else {
-            port.put("verify", "server");
+            port.put(Settings.PEER_VERIFY, "server");
         }
         if (!isAuto && !hasAuthorities) {
-            port.trustSystem("peer-trusted-ca-file");
+            port.trustSystem();
         }
         port.enable();
     }
@@ -202,23 +201,24 @@ final class EtcdTls {
 
     /// The settings of one port, which take effect with [#enable].
     private final class Port {
-        private final String section;
-        private final Map<String, String> values = new TreeMap<>(shared);
+        private final Setting<?> authorities;
+        private final Map<Setting<?>, Object> values = new LinkedHashMap<>();
 
         /// The flags that have a value or are on.
         private final List<String> given = new ArrayList<>();
 
-        Port(String section) {
-            this.section = section;
+        Port(Setting<?> authorities) {
+            this.authorities = authorities;
         }
 
-        void put(String key, String value) {
+        void put(Setting<?> key, Object value) {
             values.put(key, value);
         }
 
-        /// Returns whether the flag has a value.
-        boolean copy(String flag, String key) {
-            var value = flags.take(flag, "");
+        /// Returns whether the setting's flag has a value.
+        boolean copy(Setting<?> key) {
+            var flag = Objects.requireNonNull(key.etcdFlag());
+            var value = flags.takeText(flag, "");
             if (!value.isEmpty()) {
                 put(key, value);
                 given.add(flag);
@@ -245,8 +245,7 @@ final class EtcdTls {
 
         /// Keeps only the port's own certificate.
         void dropRestrictions(String reason) {
-            values.keySet()
-                    .removeIf(key -> !shared.containsKey(key) && !key.matches("(cert|key)_file"));
+            values.keySet().removeIf(setting -> !setting.key().matches(".*tls\\.(cert|key)_file"));
             for (var flag : given) {
                 if (!flag.matches("(peer-)?(cert-file|key-file|auto-tls)")) {
                     flags.warnings()
@@ -255,8 +254,8 @@ final class EtcdTls {
             }
         }
 
-        /// @param flag the flag for the CAs, which is not given
-        void trustSystem(String flag) {
+        void trustSystem() {
+            var flag = authorities.etcdFlag();
             var file =
                     Stream.concat(
                                     Stream.ofNullable(System.getenv("SSL_CERT_FILE")),
@@ -266,7 +265,7 @@ final class EtcdTls {
                             .orElseThrow(() ->
                                     CommandLineFailure.usage(
                                             "this system has no trusted CAs: set --" + flag));
-            put(AUTHORITIES, file);
+            put(authorities, file);
             flags.warnings()
                     .add(
                             "without --%s, every CA in %s is trusted, as in etcd"
@@ -284,7 +283,8 @@ final class EtcdTls {
         }
 
         void enable() {
-            values.forEach((key, value) -> settings.put(section + key, value));
+            settings.putAll(shared);
+            settings.putAll(values);
         }
     }
 }

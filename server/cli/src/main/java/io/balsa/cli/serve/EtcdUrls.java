@@ -1,7 +1,5 @@
 package io.balsa.cli.serve;
 
-import static java.util.stream.Collectors.joining;
-
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.server.config.ListenUrl;
 import io.balsa.server.service.membership.Address;
@@ -71,11 +69,5 @@ record EtcdUrls(String flag, List<ListenUrl> urls) {
     /// Decides by the text alone, without a DNS lookup.
     private static boolean isLocal(ListenUrl url) {
         return url.isUnix() || url.address().host().matches("localhost|::1|127(\\.\\d+){3}");
-    }
-
-    /// The URLs, separated by commas.
-    @Override
-    public String toString() {
-        return urls.stream().map(ListenUrl::toString).collect(joining(","));
     }
 }

@@ -50,24 +50,15 @@ enum EtcdValueType {
         return this != SWITCH && this != OBSOLETE;
     }
 
-    /// The value in one spelling: `true` or `false`, a decimal number, or nanoseconds.
+    /// A `Boolean`, a `String` or a `Long`, which for a duration is in nanoseconds.
     ///
     /// @throws IllegalArgumentException if it is invalid; the message says what is expected
-    String normalize(String value) {
+    Object parse(String value) {
         return switch (this) {
-            case SWITCH -> String.valueOf(parseSwitch(value));
-            case NUMBER, SIGNED -> String.valueOf(parseInteger(value));
-            case DURATION -> String.valueOf(parseDuration(value).toNanos());
+            case SWITCH -> parseSwitch(value);
+            case NUMBER, SIGNED -> parseInteger(value);
+            case DURATION -> parseDuration(value).toNanos();
             case TEXT, LIST, OBSOLETE -> value;
-        };
-    }
-
-    /// Whether a normalized value turns its flag off.
-    boolean isOff(String value) {
-        return switch (this) {
-            case SWITCH -> value.equals("false");
-            case NUMBER, SIGNED, DURATION -> value.equals("0");
-            case TEXT, LIST, OBSOLETE -> value.isEmpty() || value.equals("off");
         };
     }
 

@@ -11,9 +11,9 @@ import io.balsa.server.RunningConfig;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
-import io.balsa.server.config.ConfigReader.Reading;
 import io.balsa.server.config.Overrides;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.config.Settings;
 import io.balsa.server.startup.OpenPorts;
 import io.balsa.server.startup.StartException;
 import io.balsa.server.telemetry.debug.ProcessDiagnostics;
@@ -67,10 +67,10 @@ record ForegroundMember(
         // The JDK fails a TLS handshake whose server name has an underscore, or is the path of a
         // Unix socket. A member has one certificate, so it does not need the name.
         System.getProperties().putIfAbsent("jdk.tls.server.disableExtensions", "server_name");
-        var reading = readAtStartup();
-        var running = new RunningConfig(reading.settings());
+        var configured = readAtStartup();
+        var running = new RunningConfig(configured);
         var process = new ProcessDiagnostics(running::text, new RecentLog());
-        configure(reading.config(), process.log(), preparation);
+        configure(configured, process.log(), preparation);
         var reload = new ConfigReload(this::read, running);
         hangups.forEach(reload);
         var shutdown = ProcessShutdown.onSignal();
@@ -78,7 +78,7 @@ record ForegroundMember(
             shutdown.followStdin();
         }
         try {
-            serve(reload.follow(start(reading.config(), process, shutdown)));
+            serve(reload.follow(start(configured, process, shutdown)));
             return ExitCode.OK;
         } catch (StartException failure) {
             shutdown.onFailed(failure);
@@ -151,11 +151,11 @@ record ForegroundMember(
         }
     }
 
-    private Reading read() throws ConfigException {
+    private ServerConfig read() throws ConfigException {
         return ConfigReader.read(config, overrides.get());
     }
 
-    private Reading readAtStartup() {
+    private ServerConfig readAtStartup() {
         try {
             return read();
         } catch (ConfigException failure) {
@@ -165,10 +165,11 @@ record ForegroundMember(
 
     private void configure(ServerConfig configuration, RecentLog log, Preparation preparation) {
         try {
-            var logging = configuration.logging();
-            Logging.audit(logging.audit());
-            Logging.applyToServer(logging.level().name(), logging.format().name());
-            Logging.redirect(logging.outputs(), logging.rotation());
+            Logging.audit(configuration.get(Settings.AUDIT));
+            Logging.applyToServer(
+                    configuration.get(Settings.LOG_LEVEL).name(),
+                    configuration.get(Settings.LOG_FORMAT).name());
+            Logging.redirect(configuration);
             LibraryLogging.install();
             log.attach();
             suggestTraining();

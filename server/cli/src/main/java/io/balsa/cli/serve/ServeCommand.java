@@ -3,6 +3,7 @@ package io.balsa.cli.serve;
 import io.balsa.cli.config.ConfigOptions;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.server.config.Overrides;
+import io.balsa.server.config.Settings;
 import io.balsa.server.startup.etcd.EtcdDataDirectory;
 
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,6 @@ public final class ServeCommand implements Callable<Integer> {
 
     /// A member's output is its log.
     static Overrides withLogFormat(Overrides overrides, OutputOption output) {
-        return overrides.option("-o", "logging.format", output.isJson() ? "json" : null);
+        return overrides.option("-o", Settings.LOG_FORMAT, output.isJson() ? "json" : null);
     }
 }

@@ -10,10 +10,11 @@ import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy;
 import ch.qos.logback.core.util.FileSize;
 
-import io.balsa.server.config.ServerConfig.LogRotation;
+import io.balsa.server.config.ServerConfig;
+import io.balsa.server.config.Settings;
 import io.balsa.server.telemetry.logging.NonBlockingAppender;
 
-import java.util.List;
+import java.util.Set;
 
 /// Sends a member's log to other places than stderr. Each output has its own queue, so one that
 /// blocks delays no other.
@@ -22,19 +23,19 @@ final class LogOutputs {
     private static final String STDOUT = "stdout";
 
     private final Logger root;
-    private final LogRotation rotation;
+    private final ServerConfig config;
 
-    LogOutputs(Logger root, LogRotation rotation) {
+    LogOutputs(Logger root, ServerConfig config) {
         this.root = root;
-        this.rotation = rotation;
+        this.config = config;
     }
 
     /// Replaces the queue to stderr that `logback.xml` sets up, and keeps its format. A Logback
     /// configuration of the user's own is left alone.
     ///
-    /// @param outputs `stderr`, `stdout` or files
     /// @throws CommandLineFailure if a file cannot be opened
-    void redirect(List<String> outputs) {
+    void redirect() {
+        var outputs = Set.copyOf(config.get(Settings.LOG_OUTPUTS));
         if (root.getAppender("queue") instanceof NonBlockingAppender queue
                 && queue.getAppender(STDERR)
                         instanceof OutputStreamAppender<ILoggingEvent> stderr) {
@@ -66,7 +67,8 @@ final class LogOutputs {
     }
 
     private FileAppender<ILoggingEvent> file(String path) {
-        if (rotation.fileBytesMax() == 0) {
+        long fileBytes = config.get(Settings.LOG_FILE_BYTES);
+        if (fileBytes == 0) {
             var appender = new FileAppender<ILoggingEvent>();
             appender.setFile(path);
             return appender;
@@ -77,9 +79,9 @@ final class LogOutputs {
         policy.setContext(root.getLoggerContext());
         policy.setParent(appender);
         policy.setFileNamePattern(path.replaceAll("[%()]", "\\\\$0") + ".%d.%i");
-        policy.setMaxFileSize(new FileSize(rotation.fileBytesMax()));
-        policy.setMaxHistory(rotation.days());
-        policy.setTotalSizeCap(new FileSize(rotation.files() * rotation.fileBytesMax()));
+        policy.setMaxFileSize(new FileSize(fileBytes));
+        policy.setMaxHistory(config.get(Settings.LOG_DAYS));
+        policy.setTotalSizeCap(new FileSize(config.get(Settings.LOG_FILES) * fileBytes));
         policy.start();
         appender.setRollingPolicy(policy);
         return appender;

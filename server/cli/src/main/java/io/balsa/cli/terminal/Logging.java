@@ -4,14 +4,13 @@ import ch.qos.logback.classic.LoggerContext;
 
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.Audit;
-import io.balsa.server.config.ServerConfig.LogRotation;
+import io.balsa.server.config.Settings;
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
 import io.netty.util.internal.logging.Slf4JLoggerFactory;
 
 import org.slf4j.LoggerFactory;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -72,12 +71,12 @@ public final class Logging {
         InternalLoggerFactory.setDefaultFactory(Slf4JLoggerFactory.INSTANCE);
     }
 
-    /// Sends a server's log to these outputs instead of stderr. Call it after [#applyToServer].
+    /// Sends a server's log to its outputs instead of stderr. Call it after [#applyToServer].
     ///
     /// @throws CommandLineFailure if a file cannot be opened
-    public static void redirect(List<String> outputs, LogRotation rotation) {
+    public static void redirect(ServerConfig config) {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
-            new LogOutputs(context.getLogger("ROOT"), rotation).redirect(outputs);
+            new LogOutputs(context.getLogger("ROOT"), config).redirect();
         }
     }
 
@@ -95,9 +94,9 @@ public final class Logging {
     }
 
     /// Changes the levels of a server's log and of its audit log.
-    public static void reload(ServerConfig.Logging settings) {
-        setLevel("ROOT", settings.level().name());
-        setLevel("audit", level(settings.audit()));
+    public static void reload(ServerConfig config) {
+        setLevel("ROOT", config.get(Settings.LOG_LEVEL).name());
+        setLevel("audit", level(config.get(Settings.AUDIT)));
     }
 
     private static void setLevel(String logger, String level) {

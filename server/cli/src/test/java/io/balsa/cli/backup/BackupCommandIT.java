@@ -230,7 +230,7 @@ class BackupCommandIT {
         settings.put("node.listen_addr", "127.0.0.1:" + FreePorts.choose(1).getFirst());
         settings.put("node.data_dir", directory.resolve(name).toString());
         settings.put("http.listen_addr", "127.0.0.1:0");
-        settings.put("raft.log_segment_bytes", "" + (2 << 20));
+        settings.put("internal.log_segment_bytes", "" + (2 << 20));
         return settings;
     }
 

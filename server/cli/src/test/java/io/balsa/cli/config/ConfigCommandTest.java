@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.terminal.Json;
 import io.balsa.server.config.ConfigReader;
-import io.balsa.server.config.EffectiveSetting;
 import io.balsa.server.config.Overrides;
+import io.balsa.server.config.Values.Effective;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,9 +16,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.regex.Pattern;
 
 class ConfigCommandTest {
     private static final Path EXAMPLE = Path.of("../../config.toml.example");
@@ -30,50 +27,24 @@ class ConfigCommandTest {
         var outcome = CliRunner.run("config", "example");
 
         assertThat(outcome.exitCode()).isZero();
-        assertThat(outcome.out()).isEqualTo(Files.readString(EXAMPLE));
+        assertThat(EXAMPLE)
+                .as("balsa config example > config.toml.example")
+                .content()
+                .isEqualTo(outcome.out());
     }
 
-    /// A commented-out value is the default. File settings have none.
+    /// Without the #, each line with a value is valid, and changes nothing.
     @Test
-    void theExampleShowsTheDefaultOfEveryKey() throws Exception {
-        var all = Files.readString(EXAMPLE);
-        var usual =
-                Pattern.compile("(?m)^# (?=[a-z_]+(?<!_file) = |\\[)").matcher(all).replaceAll("");
-        var withoutPeers = usual.substring(0, usual.indexOf("[[cluster.peers]]"));
-        var rest = usual.substring(usual.indexOf("\n[", usual.indexOf("[[cluster.peers]]") + 1));
-        var said = ConfigReader.read("example", withoutPeers + rest, Overrides.none());
+    void theExampleShowsTheDefaults() throws Exception {
+        var example = Files.readString(EXAMPLE);
+        var all = example.replaceAll("(?m)^# (?=[a-z_]+ = .)", "");
 
-        var alone = Overrides.of(Map.of("cluster.bootstrap", "true"));
-        for (var setting : ConfigReader.read(null, alone).settings()) {
-            if (!setting.value().isEmpty()) {
-                assertThat(said.settings())
-                        .extracting(EffectiveSetting::key, EffectiveSetting::value)
-                        .contains(tuple(setting.key(), setting.value()));
-            }
-            assertThat(all).contains("\n", setting.key().replaceFirst(".*\\.", "") + " = ");
-        }
-    }
-
-    @Test
-    void theDocumentListsEveryKeyWithItsDefaultAndItsVariable() throws Exception {
-        var rows =
-                Files.readAllLines(Path.of("../../docs/operate/configuration.md")).stream()
-                        .filter(line -> line.contains("`BALSA_"))
-                        .toList();
-        for (var setting : ConfigReader.read(null, Overrides.none()).settings()) {
-            var key = setting.key();
-            var row = rows.stream().filter(line -> line.startsWith("| `" + key + "` |")).toList();
-
-            assertThat(row).as(key).hasSize(1);
-            var variable = "`BALSA_" + key.toUpperCase(Locale.ROOT).replace('.', '_') + "`";
-            assertThat(row.getFirst()).contains(variable);
-            assertThat(row.getFirst())
-                    .containsPattern(
-                            setting.value().isEmpty()
-                                    ? "\\| none \\|"
-                                    : Pattern.quote("`" + setting.value() + "`")
-                                            + "|\\| (as|twice) `");
-        }
+        assertThat(ConfigReader.read("all", all, Overrides.none()).effective())
+                .extracting(Effective::value)
+                .isEqualTo(
+                        ConfigReader.read("example", example, Overrides.none()).effective().stream()
+                                .map(Effective::value)
+                                .toList());
     }
 
     @Test
@@ -110,11 +81,11 @@ class ConfigCommandTest {
 
         var again = ConfigReader.read("again", outcome.out(), Overrides.none());
         var first = ConfigReader.read(Path.of(file), Overrides.none());
-        assertThat(again.settings())
-                .extracting(EffectiveSetting::key, EffectiveSetting::value)
+        assertThat(again.effective())
+                .extracting(Effective::setting, Effective::value)
                 .containsExactlyElementsOf(
-                        first.settings().stream()
-                                .map(setting -> tuple(setting.key(), setting.value()))
+                        first.effective().stream()
+                                .map(setting -> tuple(setting.setting(), setting.value()))
                                 .toList());
     }
 

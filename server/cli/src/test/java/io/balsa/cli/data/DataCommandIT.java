@@ -190,7 +190,7 @@ class DataCommandIT {
     /// The member's last revision file must be cut back to its snapshot, and its log replayed.
     @Test
     void savesAMemberWithoutChangingItsRevisionFiles() throws Exception {
-        var server = start("segmented", "raft.log_retention_entries", "0");
+        var server = start("segmented", "internal.log_retention_entries", "0");
         var address = TestCluster.endpoint(server);
         putUntilASnapshot(server);
         TestCluster.await(() -> server.state().log().purged().index() > 0);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.Overrides;
+import io.balsa.server.config.Settings;
 
 import org.junit.jupiter.api.Test;
 
@@ -19,11 +20,11 @@ class DemoMemberTest {
     @Test
     void theServerAcceptsItsConfiguration() throws Exception {
         var text = members.get(1).configurationText(members);
-        var config = ConfigReader.parse("balsa.toml", text, Map.of());
+        var config = ConfigReader.read("balsa.toml", text, Overrides.none());
 
         assertThat(config.node().id()).isEqualTo(MemberId.of(2));
         assertThat(config.node().listen()).hasToString("127.0.0.1:22");
-        assertThat(config.http().listen()).hasToString("127.0.0.1:12");
+        assertThat(config.clientListen()).hasToString("127.0.0.1:12");
         assertThat(config.node().dataDirectory()).isEqualTo(Path.of("/data/member-2/data"));
         assertThat(config.cluster().peers()).hasSize(2);
     }
@@ -32,7 +33,7 @@ class DemoMemberTest {
     void exactlyOneBootstrapsTheCluster() throws Exception {
         for (var member : members) {
             var text = member.configurationText(members);
-            var config = ConfigReader.parse("balsa.toml", text, Map.of());
+            var config = ConfigReader.read("balsa.toml", text, Overrides.none());
 
             assertThat(config.cluster().bootstrap()).isEqualTo(member.id() == 1);
         }
@@ -46,18 +47,19 @@ class DemoMemberTest {
         var others =
                 Map.of("NODE_ID", "9", "LISTEN_ADDR", "h:1", "DATA_DIR", "d", "HTTP_PORT", "1");
         var overrides = Overrides.none().variables(others);
-        for (var option :
-                Map.of(
-                                "--node-id", "node.node_id",
-                                "--listen-addr", "node.listen_addr",
-                                "--data-dir", "node.data_dir",
-                                "--http-port", "http.port")
-                        .entrySet()) {
-            var value = options.get(options.indexOf(option.getKey()) + 1);
-            overrides.option(option.getKey(), option.getValue(), value);
+        for (var setting :
+                List.of(
+                        Settings.NODE_ID,
+                        Settings.PEER_LISTEN,
+                        Settings.DATA_DIR,
+                        Settings.CLIENT_PORT)) {
+            var option = setting.option().replaceFirst(" .*", "");
+            overrides.option(option, setting, options.get(options.indexOf(option) + 1));
         }
 
-        assertThat(ConfigReader.read("balsa.toml", text, overrides).config())
-                .isEqualTo(ConfigReader.parse("balsa.toml", text, Map.of()));
+        var config = ConfigReader.read("balsa.toml", text, overrides);
+        var inFile = ConfigReader.read("balsa.toml", text, Overrides.none());
+        assertThat(config.node()).isEqualTo(inFile.node());
+        assertThat(config.listeners()).isEqualTo(inFile.listeners());
     }
 }

@@ -46,7 +46,7 @@ class HistoryCommandsIT {
                                         "node.data_dir", directory.resolve("data").toString(),
                                         "node.listen_addr", "127.0.0.1:0",
                                         "http.listen_addr", "127.0.0.1:0",
-                                        "raft.log_segment_bytes", "4194304",
+                                        "internal.log_segment_bytes", "4194304",
                                         "cluster.bootstrap", "true")));
         endpoint = TestCluster.endpoint(cluster.keep(server));
         client = cluster.keep(BalsaClient.of(endpoint));

@@ -172,7 +172,7 @@ class KeyCommandsIT {
         var tooLarge = run("put", "k", "x".repeat(2_000_000));
         assertThat(tooLarge.exitCode()).isOne();
         assertThat(tooLarge.err())
-                .contains(endpoint, "2000000 bytes", "limits.value_bytes_max is 1572864");
+                .contains(endpoint, "2000000 bytes", "internal.value_bytes_max is 1572864");
     }
 
     @Test

@@ -52,7 +52,7 @@ class EndAfterFailureIT {
                         "node.data_dir", "" + directory.resolve("1"),
                         "node.listen_addr", "127.0.0.1:0",
                         "http.listen_addr", "127.0.0.1:0",
-                        "raft.log_segment_bytes", "1048576",
+                        "internal.log_segment_bytes", "1048576",
                         "cluster.bootstrap", "true");
         try (var server = Server.start(ConfigReader.withoutFile(settings));
                 var client = BalsaClient.of("" + server.clientAddress())) {
@@ -62,7 +62,7 @@ class EndAfterFailureIT {
         }
         var pipe = directory.resolve("cert.pem");
         assertThat(new ProcessBuilder("mkfifo", "" + pipe).start().waitFor()).isZero();
-        var tls = Stream.of("tls.auto=true", "tls.auto_dir=" + directory);
+        var tls = Stream.of("tls.auto=true", "internal.auto_tls_dir=" + directory);
         var options =
                 Stream.concat(settings.entrySet().stream(), tls)
                         .flatMap(each -> Stream.of("--set", "" + each));

@@ -51,17 +51,17 @@ class EtcdCommandIT {
                         "2000",
                         THREE);
 
-        assertThat(settings.values())
+        assertThat(EtcdSettingsTest.texts(settings))
                 .containsEntry("node.name", "m2")
-                .containsEntry("node.advertise_urls", "http://b:2381")
+                .containsEntry("node.advertise_addr", "http://b:2381")
                 .containsEntry("http.advertise_urls", "http://10.0.0.2:2379")
-                .containsEntry("node.listen_urls", "http://10.0.0.2:2381")
-                .containsEntry("http.listen_urls", "http://10.0.0.2:2379,http://127.0.0.1:2379")
+                .containsEntry("node.listen_addr", "http://10.0.0.2:2381")
+                .containsEntry("http.listen_addr", "http://10.0.0.2:2379,http://127.0.0.1:2379")
                 .containsEntry("raft.election_timeout_ms", "2000");
         assertThat(settings.notes())
                 .anyMatch(note ->
                         note.startsWith("--experimental-initial-corrupt-check has no effect"));
-        var config = ConfigReader.read(null, Overrides.of(settings.values())).config();
+        var config = ConfigReader.read(null, Overrides.of(EtcdSettingsTest.texts(settings)));
         var initial = IntentReader.asInitialMember(config);
         assertThat(initial.node().id().value()).isEqualTo(2);
         assertThat(initial.cluster().peers()).hasSize(2);
@@ -71,7 +71,7 @@ class EtcdCommandIT {
     void aConfigFileOverridesEnvironmentVariables() throws Exception {
         var variables = Map.of("ETCD_NAME", "a", "ETCD_AUTO_COMPACTION_RETENTION", "5m");
         var ofVariables = EtcdSettings.of(EtcdFlags.of(List.of("--max-txn-ops=9"), variables));
-        assertThat(ofVariables.values())
+        assertThat(EtcdSettingsTest.texts(ofVariables))
                 .containsEntry("node.data_dir", "a.etcd/member/balsa")
                 .containsEntry("history.retention_secs", "300")
                 .containsEntry("limits.txn_operations_max", "9");
@@ -93,7 +93,7 @@ class EtcdCommandIT {
                           cert-file: /p.pem
                         """);
         var ofFile = EtcdSettings.of(EtcdFlags.of(List.of("--config-file=" + file), variables));
-        assertThat(ofFile.values())
+        assertThat(EtcdSettingsTest.texts(ofFile))
                 .containsEntry("node.data_dir", "b.etcd/member/balsa")
                 .containsEntry("history.retention_revisions", "1000")
                 .containsEntry("tls.cert_file", "/c.pem")

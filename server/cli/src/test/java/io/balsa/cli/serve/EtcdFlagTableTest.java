@@ -12,6 +12,8 @@ import io.balsa.cli.serve.EtcdFlag.Removed;
 import io.balsa.cli.serve.EtcdFlag.Renamed;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
+import io.balsa.server.config.Setting;
+import io.balsa.server.config.Settings;
 
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +23,9 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Holds the table against etcd's flags, against what `balsa etcd` does, and against the
 /// documentation, whose table `-Dgolden.rewrite` records.
@@ -84,6 +88,20 @@ class EtcdFlagTableTest {
     }
 
     @Test
+    void everyFlagThatASettingNamesIsImplemented() {
+        var implemented =
+                Stream.of(Copied.class, EtcdFlag.Translated.class)
+                        .flatMap(each -> flags(each).stream());
+
+        assertThat(implemented.map(EtcdFlag::name))
+                .containsAll(
+                        Settings.all().stream()
+                                .map(Setting::etcdFlag)
+                                .filter(Objects::nonNull)
+                                .toList());
+    }
+
+    @Test
     void noSwitchSwallowsTheNextFlag() {
         for (var flag : EtcdFlagTable.ALL) {
             if (!flag.type().needsValue()) {
@@ -135,14 +153,14 @@ class EtcdFlagTableTest {
     @Test
     void aNumberBeyondTheMaximumOfItsSettingIsLowered() throws ConfigException {
         for (var flag : flags(Copied.class)) {
-            var setting = (Copied) flag.treatment();
-            if (setting.max() < Long.MAX_VALUE) {
+            var setting = Settings.ofEtcdFlag(flag.name());
+            if (setting.type().max() < Long.MAX_VALUE) {
                 var huge = flag.type() == EtcdValueType.DURATION ? "9999h" : "" + Long.MAX_VALUE;
                 var settings = settings(flag, huge);
 
-                assertThat(settings.values()).containsEntry(setting.key(), "" + setting.max());
+                assertThat(settings.values()).containsEntry(setting, setting.type().max());
                 assertThat(settings.notes()).anyMatch(note -> note.contains("is lowered"));
-                ConfigReader.read(null, settings.overrides(Map.of()));
+                setting.type().parser().apply(settings.values().get(setting));
             }
         }
     }

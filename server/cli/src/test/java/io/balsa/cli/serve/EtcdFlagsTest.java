@@ -58,7 +58,7 @@ class EtcdFlagsTest {
                     --experimental-memory-mlock    | memory-mlock        | true
                     """)
     void parsesValuesAsGoDoes(String arguments, String flag, String value) {
-        assertThat(flags(arguments).take(flag)).isEqualTo(value);
+        assertThat(flags(arguments).take(flag)).hasToString(value);
     }
 
     @ParameterizedTest
@@ -157,7 +157,7 @@ class EtcdFlagsTest {
                     peer-transport-security: {allowed-cn: [a, b]} | peer-cert-allowed-cn | a,b
                     """)
     void readsTheValuesOfAFile(String content, String flag, String value) throws IOException {
-        assertThat(flags("--config-file=" + file(content)).take(flag)).isEqualTo(value);
+        assertThat(flags("--config-file=" + file(content)).take(flag)).hasToString(value);
     }
 
     @ParameterizedTest
@@ -182,7 +182,7 @@ class EtcdFlagsTest {
 
         var flags = flags("--config-file=" + file(content));
 
-        assertThat(flags.take("client-cert-auth")).isEqualTo("true");
+        assertThat(flags.take("client-cert-auth")).hasToString("true");
         assertThat(flags.take("cert-file")).isEqualTo("c");
         assertThat(flags.take("data-dir")).isEqualTo("2026-01-01");
     }

@@ -15,7 +15,8 @@ class EtcdSecurityTest {
     private static final String TLS = "--listen-client-urls=https://a:1 --cert-file=c --key-file=k";
 
     private static Map<String, String> settings(String arguments) {
-        return EtcdSettings.of(EtcdFlags.of(List.of(arguments.split(" ", -1)), Map.of())).values();
+        return EtcdSettingsTest.texts(
+                EtcdSettings.of(EtcdFlags.of(List.of(arguments.split(" ", -1)), Map.of())));
     }
 
     @ParameterizedTest
@@ -23,14 +24,14 @@ class EtcdSecurityTest {
     void aCaAloneRequiresACertificateButMapsNoUser(String more) {
         assertThat(settings(TLS + " --trusted-ca-file=ca" + more))
                 .containsEntry("tls.client_cert_auth", "true")
-                .containsEntry("tls.common_name_is_user", "false");
+                .containsEntry("internal.common_name_is_user", "false");
     }
 
     @Test
     void theCommonNameIsAUserWithClientCertAuth() {
         assertThat(settings(TLS + " --trusted-ca-file=ca --client-cert-auth=1"))
                 .containsEntry("tls.client_cert_auth", "true")
-                .containsEntry("tls.common_name_is_user", "true");
+                .containsEntry("internal.common_name_is_user", "true");
     }
 
     @Test
@@ -42,17 +43,17 @@ class EtcdSecurityTest {
     @Test
     void listensAtExactlyTheGivenUrls() {
         assertThat(settings(TLS + " --listen-client-urls=http://127.0.0.1:1,https://10.0.0.1:2"))
-                .containsEntry("http.listen_urls", "https://10.0.0.1:2,http://127.0.0.1:1");
+                .containsEntry("http.listen_addr", "https://10.0.0.1:2,http://127.0.0.1:1");
         assertThat(settings("--listen-peer-urls=http://127.0.0.1:1,http://[::1]:1"))
-                .containsEntry("node.listen_urls", "http://127.0.0.1:1,http://[::1]:1");
+                .containsEntry("node.listen_addr", "http://127.0.0.1:1,http://[::1]:1");
         assertThat(settings("--listen-client-http-urls=unix://a:1"))
-                .containsEntry("http.http_only_urls", "unix://a:1");
+                .containsEntry("internal.http_only_urls", "unix://a:1");
     }
 
     @Test
     void aMetricsUrlAloneMayHaveTls() {
         assertThat(settings("--listen-metrics-urls=https://a:1 --cert-file=c --key-file=k"))
-                .containsEntry("metrics.listen_urls", "https://a:1")
+                .containsEntry("metrics.listen_addr", "https://a:1")
                 .containsEntry("tls.cert_file", "c");
     }
 
@@ -69,13 +70,14 @@ class EtcdSecurityTest {
     void warnsOfTlsFlagsWithoutATlsUrl(String flag) {
         var flags = EtcdFlags.of(List.of(flag), Map.of());
 
-        assertThat(EtcdSettings.of(flags).values().keySet()).noneMatch(key -> key.contains("tls"));
+        assertThat(EtcdSettingsTest.texts(EtcdSettings.of(flags)).keySet())
+                .noneMatch(key -> key.contains("tls"));
         assertThat(flags.warnings()).singleElement().asString().startsWith("PLAINTEXT");
     }
 
     @Test
     void letsNoMemberAddItself() {
-        assertThat(EtcdSettings.of(EtcdFlags.of(List.of(), Map.of())).values())
+        assertThat(EtcdSettingsTest.texts(EtcdSettings.of(EtcdFlags.of(List.of(), Map.of()))))
                 .containsEntry("admin.self_join", "false");
     }
 
@@ -86,7 +88,7 @@ class EtcdSecurityTest {
                         + " --auth-token-ttl=300 --peer-auto-tls=false";
         assertThat(settings("--cors=https://a --enable-grpc-gateway=false" + met))
                 .containsEntry("http.cors_origins", "https://a")
-                .containsEntry("http.monitoring_only", "true");
+                .containsEntry("internal.monitoring_only", "true");
     }
 
     @ParameterizedTest

@@ -8,17 +8,18 @@ import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.Format;
 import io.balsa.server.config.ServerConfig.Level;
-import io.balsa.server.config.ServerConfig.LogRotation;
+import io.balsa.server.config.Settings;
 import io.balsa.server.net.limit.ClientPortLimits.KeepAlive;
-import io.balsa.server.telemetry.tracing.TracingOptions;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 class EtcdSettingsTest {
     private static EtcdSettings settings(String arguments) {
@@ -26,7 +27,7 @@ class EtcdSettingsTest {
     }
 
     private static ServerConfig config(String arguments) throws ConfigException {
-        return ConfigReader.read(null, settings(arguments).overrides(Map.of())).config();
+        return ConfigReader.read(null, settings(arguments).overrides(Map.of()));
     }
 
     @ParameterizedTest
@@ -41,8 +42,8 @@ class EtcdSettingsTest {
                     --log-format=console              | logging.format               | text
                     --log-outputs=default             | logging.outputs              | stderr
                     --log-output=stdout,a.log         | logging.outputs              | stdout,a.log
-                    --metrics=extensive               | metrics.extensive            | true
-                    --metrics=basic                   | metrics.extensive            |
+                    --metrics=extensive               | internal.extensive_metrics            | true
+                    --metrics=basic                   | internal.extensive_metrics            |
                     --auto-compaction-retention=2     | history.retention_secs       | 7200
                     --auto-compaction-retention=10ms  | history.retention_secs       | 1
                     --auto-compaction-retention=0s    | history.retention_secs       |
@@ -53,7 +54,7 @@ class EtcdSettingsTest {
                     """)
     void setsTheEquivalentSetting(String arguments, String key, String value)
             throws ConfigException {
-        assertThat(settings(arguments).values().get(key)).isEqualTo(value);
+        assertThat(texts(settings(arguments)).get(key)).isEqualTo(value);
         config(arguments);
     }
 
@@ -64,7 +65,9 @@ class EtcdSettingsTest {
                         "--enable-log-rotation --log-outputs=a.log --log-rotation-config-json="
                                 + "{\"MaxSize\":1,\"maxage\":2,\"maxbackups\":3}");
 
-        assertThat(config.logging().rotation()).isEqualTo(new LogRotation(1 << 20, 2, 3));
+        assertThat(config.get(Settings.LOG_FILE_BYTES)).isEqualTo(1 << 20);
+        assertThat(config.get(Settings.LOG_DAYS)).isEqualTo(2);
+        assertThat(config.get(Settings.LOG_FILES)).isEqualTo(3);
     }
 
     @Test
@@ -76,7 +79,9 @@ class EtcdSettingsTest {
                                 + " --distributed-tracing-sampling-rate=100");
 
         var endpoint = URI.create("http://otel:4318/v1/traces");
-        assertThat(config.tracing()).isEqualTo(new TracingOptions(true, endpoint, 0.0001, "etcd"));
+        assertThat(config.get(Settings.TRACING_ENDPOINT)).isEqualTo(endpoint);
+        assertThat(config.get(Settings.TRACING_RATIO)).isEqualTo(0.0001);
+        assertThat(config.get(Settings.TRACING_SERVICE)).isEqualTo("etcd");
     }
 
     @Test
@@ -86,8 +91,7 @@ class EtcdSettingsTest {
                         "--grpc-keepalive-interval=1ms --grpc-keepalive-timeout=2ms"
                                 + " --grpc-keepalive-min-time=3ms");
 
-        assertThat(config.limits().port().keepAlive())
-                .isEqualTo(new KeepAlive(1_000_000, 2_000_000));
+        assertThat(config.portLimits().keepAlive()).isEqualTo(new KeepAlive(1_000_000, 2_000_000));
     }
 
     @Test
@@ -103,10 +107,10 @@ class EtcdSettingsTest {
     void readsOnlyThoseOtherVariablesThatAreMeantForBalsa() throws ConfigException {
         var environment = Map.of("LOG_LEVEL", "verbose", "BALSA_LOGGING_FORMAT", "json");
 
-        var config = ConfigReader.read(null, settings("--name=a").overrides(environment)).config();
+        var config = ConfigReader.read(null, settings("--name=a").overrides(environment));
 
-        assertThat(config.logging().level()).isEqualTo(Level.INFO);
-        assertThat(config.logging().format()).isEqualTo(Format.JSON);
+        assertThat(config.get(Settings.LOG_LEVEL)).isEqualTo(Level.INFO);
+        assertThat(config.get(Settings.LOG_FORMAT)).isEqualTo(Format.JSON);
     }
 
     @ParameterizedTest
@@ -122,5 +126,20 @@ class EtcdSettingsTest {
                     """)
     void anErrorNamesTheFlag(String arguments, String message) {
         assertThatThrownBy(() -> config(arguments)).hasMessageContaining(message);
+    }
+
+    /// The settings by key, as `--set` would give them.
+    static Map<String, String> texts(EtcdSettings settings) {
+        var texts = new HashMap<String, String>();
+        settings.values()
+                .forEach((setting, literal) ->
+                        texts.put(
+                                setting.key(),
+                                literal instanceof List<?> items
+                                        ? items.stream()
+                                                .map(String::valueOf)
+                                                .collect(Collectors.joining(","))
+                                        : literal.toString()));
+        return texts;
     }
 }

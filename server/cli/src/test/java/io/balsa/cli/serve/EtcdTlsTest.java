@@ -52,7 +52,7 @@ class EtcdTlsTest {
         var words = arguments.strip().replace("@", directory + "/").split(" ", -1);
         var flags = EtcdFlags.of(List.of(words), Map.of());
         warnings = flags.warnings();
-        return EtcdSettings.of(flags).values();
+        return EtcdSettingsTest.texts(EtcdSettings.of(flags));
     }
 
     private Security security(String arguments) throws Exception {
@@ -80,7 +80,7 @@ class EtcdTlsTest {
                         + " --initial-advertise-peer-urls=https://10.0.0.1:2380,"
                         + "http://127.0.0.1:2390";
 
-        assertThat(settings(MUTUAL + urls).get("node.listen_urls")).startsWith("https://");
+        assertThat(settings(MUTUAL + urls).get("node.listen_addr")).startsWith("https://");
     }
 
     @Test
@@ -140,7 +140,7 @@ class EtcdTlsTest {
         assertThat(settings("--config-file=@etcd.yml"))
                 .containsEntry("tls.allowed_common_names", "a,b")
                 .containsEntry("peer_tls.allowed_hosts", "h")
-                .containsEntry("peer_tls.cipher_suites", "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384");
+                .containsEntry("tls.cipher_suites", "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384");
     }
 
     @Test

@@ -54,7 +54,6 @@ class ServeIT {
                 alone(
                         "a",
                         "--set=logging.format=json",
-                        "--set=tracing.enabled=true",
                         "--set=tracing.endpoint=http://127.0.0.1:1/v1/traces",
                         "--set=tls.cert_file=" + issued.certificate(),
                         "--set=tls.key_file=" + issued.key(),
@@ -137,7 +136,7 @@ class ServeIT {
         var file = Files.writeString(directory.resolve("balsa.toml"), "");
         try (var member = alone("a", "--config", file.toString())) {
             var client = member.await("clients at ([^ ,]+)").group(1);
-            var valid = "limits.value_bytes_max = 3\nlimits.http_head_bytes_max = 1000\n";
+            var valid = "internal.value_bytes_max = 3\nlimits.http_head_bytes_max = 1000\n";
 
             Files.writeString(file, valid + "logging.level = 'loud'");
             member.sendSighup();
@@ -147,7 +146,7 @@ class ServeIT {
 
             Files.writeString(file, valid + "logging.audit = 'changes'\nraft.priority = 7");
             member.sendSighup();
-            member.await("reloaded the configuration: .*limits.value_bytes_max: \\d+ -> 3");
+            member.await("reloaded the configuration: .*internal.value_bytes_max: \\d+ -> 3");
             member.await("need a restart: raft.priority: 100 -> 7$");
             assertThat(CliRunner.run("put", "-e", client, "key", "value").exitCode()).isOne();
             member.await("audit.*value_bytes_max is 3");
@@ -178,7 +177,7 @@ class ServeIT {
                                 "--set",
                                 "http.listen_addr=" + ANY,
                                 "--set",
-                                "raft.check_contracts=true",
+                                "internal.check_contracts=true",
                                 "--set",
                                 "cluster.bootstrap=true"));
         options.addAll(List.of(more));

@@ -10,7 +10,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.OutputStreamAppender;
 
-import io.balsa.server.config.ServerConfig.LogRotation;
+import io.balsa.server.config.ConfigException;
+import io.balsa.server.config.ConfigReader;
 import io.balsa.server.telemetry.logging.NonBlockingAppender;
 
 import org.junit.jupiter.api.AfterEach;
@@ -19,13 +20,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Map;
 
 class LogOutputsTest {
-    private static final LogRotation NEVER = new LogRotation(0, 0, 0);
 
     @TempDir private Path directory;
 
@@ -64,9 +63,9 @@ class LogOutputsTest {
     }
 
     @Test
-    void appendsToAFileInsteadOfStderr() throws IOException {
+    void appendsToAFileInsteadOfStderr() throws Exception {
         var file = Files.writeString(directory.resolve("balsa.log"), "old;");
-        new LogOutputs(root, NEVER).redirect(List.of(file.toString()));
+        redirect("" + file, 0);
 
         root.info("new");
         flush();
@@ -76,9 +75,9 @@ class LogOutputsTest {
     }
 
     @Test
-    void rotatesAFullFileAndWritesToStderrAsWell() throws IOException {
+    void rotatesAFullFileAndWritesToStderrAsWell() throws Exception {
         var file = Files.writeString(directory.resolve("balsa.log"), "full;");
-        new LogOutputs(root, new LogRotation(5, 0, 0)).redirect(List.of("stderr", "" + file));
+        redirect("stderr," + file, 5);
 
         root.info("new");
         flush();
@@ -90,9 +89,13 @@ class LogOutputsTest {
 
     @Test
     void rejectsAFileThatCannotBeOpened() {
-        var outputs = new LogOutputs(root, NEVER);
 
-        assertThatThrownBy(() -> outputs.redirect(List.of(directory.toString())))
+        assertThatThrownBy(() -> redirect("" + directory, 0))
                 .hasMessageContaining("cannot write the log to " + directory);
+    }
+
+    private void redirect(String outputs, int fileBytes) throws ConfigException {
+        var settings = Map.of("logging.outputs", outputs, "logging.file_bytes_max", "" + fileBytes);
+        new LogOutputs(root, ConfigReader.withoutFile(settings)).redirect();
     }
 }

@@ -34,20 +34,20 @@ public record ClusterSettings(
         drawn.put("raft.election_timeout_ms", election);
         drawn.put("raft.election_timeout_max_ms", 2 * election);
         drawn.put("raft.lease_reads", hasLeaseReads);
-        drawn.put("raft.transfer_on_shutdown", random.nextInt(4) > 0);
+        drawn.put("internal.transfer_on_shutdown", random.nextInt(4) > 0);
         drawn.put("limits.store_bytes_max", 1 << 30);
         drawn.put("limits.index_bytes_max", 1 << 30); // The default depends on the heap.
         drawn.put("limits.watch_progress_interval_ms", random.nextLong(100, 2_000));
         if (random.nextBoolean()) {
             drawn.put("raft.max_payload_entries", random.nextInt(1, 20));
-            drawn.put("limits.in_flight_messages_max", random.nextInt(1, 8));
+            drawn.put("internal.in_flight_messages_max", random.nextInt(1, 8));
         }
         if (random.nextInt(3) > 0) {
             drawn.put("snapshot.entries_max", random.nextInt(10, 100));
             drawn.put("snapshot.max_delta_chain", random.nextInt(1, 5));
-            drawn.put("snapshot.transfer_chunk_bytes", random.nextInt(200, 4_000));
-            drawn.put("snapshot.transfer_chunk_timeout_ms", ELECTION_MILLIS_MAX);
-            drawn.put("raft.log_retention_entries", random.nextInt(0, 20));
+            drawn.put("internal.transfer_chunk_bytes", random.nextInt(200, 4_000));
+            drawn.put("internal.transfer_chunk_timeout_ms", ELECTION_MILLIS_MAX);
+            drawn.put("internal.log_retention_entries", random.nextInt(0, 20));
         }
         if (random.nextInt(5) == 0) {
             drawn.put("history.retention_revisions", random.nextInt(5, 50));
@@ -67,10 +67,10 @@ public record ClusterSettings(
     /// finished, cleaned and scrubbed.
     private static void drawStorage(Map<String, Object> drawn, SplittableRandom random) {
         if (random.nextInt(8) > 0) {
-            drawn.put("storage.cache_bytes", random.nextBoolean() ? 0 : random.nextInt(2_000));
+            drawn.put("internal.cache_bytes", random.nextBoolean() ? 0 : random.nextInt(2_000));
         }
-        drawn.put("storage.file_bytes", random.nextInt(400, random.nextBoolean() ? 800 : 4_000));
-        drawn.put("storage.scrub_interval_secs", random.nextInt(1, 4));
+        drawn.put("internal.file_bytes", random.nextInt(400, random.nextBoolean() ? 800 : 4_000));
+        drawn.put("internal.scrub_interval_secs", random.nextInt(1, 4));
     }
 
     /// How many recent changes a member keeps in memory, which no setting decides.

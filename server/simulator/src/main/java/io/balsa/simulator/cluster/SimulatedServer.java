@@ -391,7 +391,7 @@ public final class SimulatedServer implements FaultTarget {
     }
 
     private KvStore newStore() {
-        var options = config.storage().store().withRecentChangesMax(cluster.recentChangesMax(id()));
+        var options = config.storeOptions().withRecentChangesMax(cluster.recentChangesMax(id()));
         return cluster.newStore(storeDisk(), options, installedVersion);
     }
 
@@ -524,7 +524,7 @@ public final class SimulatedServer implements FaultTarget {
     }
 
     private ClientUrls urls() {
-        var own = config.http().listen();
+        var own = config.clientListen();
         return new ClientUrls(
                 config,
                 config.node().advertised(),
@@ -532,7 +532,7 @@ public final class SimulatedServer implements FaultTarget {
                 peer ->
                         cluster.members().stream()
                                 .filter(other -> other.id().equals(peer))
-                                .map(other -> other.config.http().listen())
+                                .map(other -> other.config.clientListen())
                                 .findAny());
     }
 
@@ -788,7 +788,7 @@ public final class SimulatedServer implements FaultTarget {
 
     /// Its client address.
     public String address() {
-        return config.http().listen().toString();
+        return config.clientListen().toString();
     }
 
     public Host host() {

@@ -56,9 +56,9 @@ final class MemberSlot {
                 .useHost(networks.address(number))
                 .useClientPort(clientPort)
                 .set("node.data_dir", mountPoint.resolve("data"))
-                .set("raft.log_retention_entries", 500)
-                .set("raft.log_retention_bytes", 4 << 20)
-                .set("raft.log_segment_bytes", 1 << 20)
+                .set("internal.log_retention_entries", 500)
+                .set("internal.log_retention_bytes", 4 << 20)
+                .set("internal.log_segment_bytes", 1 << 20)
                 .set("snapshot.entries_max", 2_000)
                 .set("snapshot.bytes_max", 16 << 20)
                 .set("storage.log", usesRocksDb() ? "rocksdb" : "segmented");

@@ -40,7 +40,7 @@ record ContainerImage(String dockerfile) {
     ServerConfig member(Map<String, String> variables) throws ConfigException {
         var all = variables();
         all.putAll(variables);
-        return ConfigReader.read(null, Overrides.none().variables(all)).config();
+        return ConfigReader.read(null, Overrides.none().variables(all));
     }
 
     /// The arguments of the last instruction with this name, which may span several lines.

@@ -22,7 +22,7 @@ class ContainerImageTest {
         var member = IMAGE.member(Map.of());
 
         assertThat(IMAGE.ports())
-                .containsExactly(member.http().listen().port(), member.node().listen().port());
+                .containsExactly(member.clientListen().port(), member.node().listen().port());
         assertThat(IMAGE.instruction("VOLUME")).isEqualTo(member.node().dataDirectory().toString());
         assertThat(IMAGE.instruction("USER")).doesNotContain("root").isNotEqualTo("0");
     }
@@ -61,7 +61,7 @@ class ContainerImageTest {
             bootstrapping += cluster.bootstrap() ? 1 : 0;
             assertThat(cluster.peers()).hasSize(2);
             assertThat(member.node().advertised().host()).isEqualTo(name);
-            assertThat(service.at("ports.0").text()).endsWith(":" + member.http().listen().port());
+            assertThat(service.at("ports.0").text()).endsWith(":" + member.clientListen().port());
             assertThat(service.at("volumes.0").text())
                     .endsWith(":" + member.node().dataDirectory());
             var all = new TreeSet<String>();

@@ -41,10 +41,10 @@ class SystemdIT {
 
     @Test
     void allowsTimeForALeadershipTransfer() throws Exception {
-        var member = ConfigReader.read(null, Overrides.none()).config();
+        var member = ConfigReader.read(null, Overrides.none());
 
         assertThat(Duration.ofSeconds(Long.parseLong(value("TimeoutStopSec"))))
-                .isGreaterThan(Duration.ofNanos(member.raft().leadershipTransfer().timeoutNanos()));
+                .isGreaterThan(Duration.ofNanos(member.member().transferNanos()));
         assertThat(value("KillSignal")).isEqualTo("SIGTERM");
     }
 

@@ -153,9 +153,9 @@ class FaultyDiskIT {
                 size,
                 VALUES * 4 / 5,
                 member ->
-                        member.set("storage.file_bytes", FILE_BYTES)
+                        member.set("internal.file_bytes", FILE_BYTES)
                                 .set("snapshot.bytes_max", 2 * FILE_BYTES)
-                                .set("raft.log_retention_bytes", FILE_BYTES));
+                                .set("internal.log_retention_bytes", FILE_BYTES));
         var leader = cluster.awaitLeader();
         putValues(leader, "old");
         assertThat(Files.getFileStore(leader.dataDirectory()).getTotalSpace())
@@ -205,7 +205,7 @@ class FaultyDiskIT {
                     cluster.closeAfterTest(disk);
                     disk.create(diskMebibytes);
                     setup.configure(
-                            member.set("raft.log_segment_bytes", 1 << 20)
+                            member.set("internal.log_segment_bytes", 1 << 20)
                                     .set("snapshot.checkpoint_interval_secs", 0)
                                     .set("snapshot.entries_max", 0)
                                     .set("snapshot.bytes_max", 0));

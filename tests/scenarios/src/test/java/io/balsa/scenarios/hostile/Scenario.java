@@ -39,7 +39,7 @@ record Scenario(String attacks, Schedule schedule, int putsPerSecond, String jav
                 member ->
                         member.useCommand(launcher)
                                 .set("raft.transport", "tcp")
-                                .set("raft.check_contracts", false));
+                                .set("internal.check_contracts", false));
         var leader = cluster.awaitLeader();
         var ports =
                 cluster.members().stream()

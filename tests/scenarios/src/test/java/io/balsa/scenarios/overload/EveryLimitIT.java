@@ -164,7 +164,7 @@ class EveryLimitIT {
                 3,
                 it ->
                         it.useCommand(launcher)
-                                .set("raft.check_contracts", false)
+                                .set("internal.check_contracts", false)
                                 .set("raft.priority", it.id() == 1 ? 2 : 1)
                                 .set("auth.token_ttl_secs", 3_600)
                                 .set("backup.url", backup));

@@ -54,7 +54,7 @@ class GigabyteResponsesIT {
     @Timeout(15 * 60)
     void aRangeAndADeletionUnderSixWatchers() throws Exception {
         var launcher = MemberCommand.installLauncher(cluster.directory(), "-Xmx256m");
-        cluster.start(1, it -> it.useCommand(launcher).set("raft.check_contracts", false));
+        cluster.start(1, it -> it.useCommand(launcher).set("internal.check_contracts", false));
         var member = cluster.awaitLeader();
         var kv = KVGrpc.newBlockingStub(cluster.connect(member));
         var value = ByteString.copyFrom(new byte[VALUE_BYTES]);

@@ -107,7 +107,8 @@ class HostileLoadIT {
 
     private void start() throws Exception {
         var launcher = MemberCommand.installLauncher(cluster.directory(), JAVA_OPTIONS);
-        cluster.start(3, member -> member.useCommand(launcher).set("raft.check_contracts", false));
+        cluster.start(
+                3, member -> member.useCommand(launcher).set("internal.check_contracts", false));
         var leader = cluster.awaitLeader();
         for (var i = 0; i < 10; i++) {
             cluster.put(leader, i == 0 ? "large" : "" + i, "x".repeat(1_000_000));

@@ -41,7 +41,7 @@ class LargeBackupIT {
     @Timeout(15 * 60)
     void aBackupIsReadSlowlyWhileAllKeysAreOverwritten() throws Exception {
         var launcher = MemberCommand.installLauncher(cluster.directory(), "-Xmx256m");
-        cluster.start(1, it -> it.useCommand(launcher).set("raft.check_contracts", false));
+        cluster.start(1, it -> it.useCommand(launcher).set("internal.check_contracts", false));
         var member = cluster.awaitLeader();
         var kv = KVGrpc.newBlockingStub(cluster.connect(member));
         var revision = fillAndCompact(kv, "a");

@@ -42,7 +42,7 @@ class LongHistoryIT {
     @Timeout(30 * 60)
     void aWatchWithPreviousValuesGetsEveryRevisionInOrder() throws Exception {
         var launcher = MemberCommand.installLauncher(cluster.directory(), "-Xmx256m");
-        cluster.start(1, it -> it.useCommand(launcher).set("raft.check_contracts", false));
+        cluster.start(1, it -> it.useCommand(launcher).set("internal.check_contracts", false));
         var member = cluster.awaitLeader();
         var channel = cluster.connect(member);
         write(channel);

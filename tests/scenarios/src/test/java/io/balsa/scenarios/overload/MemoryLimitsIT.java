@@ -31,7 +31,7 @@ class MemoryLimitsIT {
     @Test
     void aSmallHeapWithstandsEveryAttack() throws Exception {
         var launcher = MemberCommand.installLauncher(cluster.directory(), JAVA_OPTIONS);
-        cluster.start(1, it -> it.useCommand(launcher).set("raft.check_contracts", false));
+        cluster.start(1, it -> it.useCommand(launcher).set("internal.check_contracts", false));
         var member = cluster.awaitLeader();
         fill(member);
         var calm = new HonestClients(cluster, member, 4);

@@ -66,7 +66,7 @@ class ReplicatedStateIT {
                 1,
                 it ->
                         it.useCommand(launcher)
-                                .set("raft.check_contracts", false)
+                                .set("internal.check_contracts", false)
                                 .set(
                                         "backup.url",
                                         cluster.directory().resolve("backup").toString()));

@@ -50,7 +50,7 @@ class SmallHeapIT {
                 1,
                 it ->
                         it.useCommand(launcher)
-                                .set("raft.check_contracts", false)
+                                .set("internal.check_contracts", false)
                                 // Extends the request timeout, for deleting all keys at once.
                                 .set("raft.election_timeout_ms", 20_000)
                                 .set("raft.election_timeout_max_ms", 40_000)

@@ -61,7 +61,7 @@ final class WatchCall implements WatchClient {
     private static final Status NO_MEMORY =
             Status.UNAVAILABLE.withDescription(
                     "balsa: there was no memory for the next events within"
-                            + " limits.response_timeout_ms: use another member");
+                            + " the response timeout: use another member");
 
     private final ServerCall<?, EncodedResponse> call;
     private final WatchResponses responses;

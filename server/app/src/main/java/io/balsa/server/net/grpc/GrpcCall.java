@@ -311,7 +311,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
                             ? connection.requestsFull()
                             : Status.DEADLINE_EXCEEDED.withDescription(
                                     "the request did not arrive completely within"
-                                            + " limits.request_timeout_ms"));
+                                            + " the request timeout"));
         } else if (nowNanos - beganNanos >= timeoutNanos) {
             fail(Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded"));
         }

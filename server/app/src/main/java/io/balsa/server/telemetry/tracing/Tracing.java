@@ -2,6 +2,8 @@ package io.balsa.server.telemetry.tracing;
 
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.metrics.Observer;
+import io.balsa.server.config.ServerConfig;
+import io.balsa.server.config.Settings;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.service.store.WriteTracer;
 import io.grpc.ServerInterceptor;
@@ -15,6 +17,7 @@ import io.opentelemetry.sdk.trace.SpanProcessor;
 import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
 import io.opentelemetry.sdk.trace.samplers.Sampler;
 
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /// The spans of one member.
@@ -32,45 +35,49 @@ public final class Tracing implements AutoCloseable {
     private final SdkTracerProvider provider;
     private final Tracer tracer;
 
-    private Tracing(MemberId member, TracingOptions config, SpanProcessor spans) {
+    private Tracing(MemberId member, ServerConfig config, SpanProcessor spans) {
         provider =
                 SdkTracerProvider.builder()
                         .setResource(resource(member, config))
                         .setSampler(
                                 Sampler.parentBased(
-                                        Sampler.traceIdRatioBased(config.sampleRatio())))
+                                        Sampler.traceIdRatioBased(
+                                                config.get(Settings.TRACING_RATIO))))
                         .addSpanProcessor(spans)
                         .build();
         tracer = provider.get("io.balsa.server");
     }
 
-    private static Resource resource(MemberId member, TracingOptions config) {
+    private static Resource resource(MemberId member, ServerConfig config) {
         return Resource.getDefault()
                 .merge(
                         Resource.create(
                                 Attributes.of(
                                         AttributeKey.stringKey("service.name"),
-                                        config.serviceName(),
+                                        Objects.requireNonNullElse(
+                                                config.find(Settings.TRACING_SERVICE),
+                                                config.get(Settings.CLUSTER_NAME)),
                                         AttributeKey.stringKey("service.instance.id"),
                                         member.toString())));
     }
 
     /// Sends spans to a collector, in batches.
-    public static Tracing open(MemberId member, TracingOptions config) {
+    public static Tracing open(MemberId member, ServerConfig config) {
         var exporter =
                 OtlpHttpSpanExporter.builder()
-                        .setEndpoint(config.endpoint().toString())
+                        .setEndpoint(config.get(Settings.TRACING_ENDPOINT).toString())
                         .setTimeout(EXPORT_SECONDS_MAX, TimeUnit.SECONDS)
                         .build();
         var batches =
-                BatchSpanProcessor.builder(new SpanSender(config.endpoint(), exporter))
+                BatchSpanProcessor.builder(
+                                new SpanSender(config.get(Settings.TRACING_ENDPOINT), exporter))
                         .setMaxQueueSize(QUEUED_SPANS_MAX)
                         .build();
         return to(member, config, batches);
     }
 
     /// Passes spans to `spans`.
-    public static Tracing to(MemberId member, TracingOptions config, SpanProcessor spans) {
+    public static Tracing to(MemberId member, ServerConfig config, SpanProcessor spans) {
         return new Tracing(member, config, spans);
     }
 

@@ -162,7 +162,7 @@ class EtcdDataDirectoryTest {
     private Path start(@Nullable Path wal) throws Exception {
         var directory = new EtcdDataDirectory(root, wal);
         directory.importRestore(
-                ConfigReader.withoutFile(Map.of("raft.log_segment_bytes", "1048576")));
+                ConfigReader.withoutFile(Map.of("internal.log_segment_bytes", "1048576")));
         return directory.data();
     }
 

@@ -506,7 +506,7 @@ public final class Member implements AutoCloseable {
                 transfer.handle((_, failure) ->
                         Optional.ofNullable(failure)
                                 .map(cause -> "failed: " + FailureCauses.of(cause).getMessage()));
-        var timeout = Optional.of("did not complete within raft.transfer_timeout_ms");
+        var timeout = Optional.of("did not complete in time");
         return scheduler
                 .completeOnTimeout(problem, timeout, settings.transferNanos())
                 .thenAccept(

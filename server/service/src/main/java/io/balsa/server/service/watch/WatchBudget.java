@@ -58,8 +58,7 @@ final class WatchBudget {
         var others = requireNonNullElseGet(ofConnections.get(key), () -> none(owner));
         if (others.count >= limits.connectionWatchesMax()) {
             return "balsa: this connection has %d watches, and may not have more"
-                            .formatted(others.count)
-                    + " (limits.watches_per_connection_max)";
+                    .formatted(others.count);
         }
         if (!others.memory.add(Watcher.bytes(options))) {
             return "balsa: "

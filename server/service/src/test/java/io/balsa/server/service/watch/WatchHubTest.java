@@ -366,7 +366,7 @@ class WatchHubTest {
             first.create(watch("a", 0), 0);
         }
         strict.turn();
-        assertThat(client.configured.getLast()).contains("limits.watches_per_connection_max");
+        assertThat(client.configured.getLast()).contains("internal.watches_per_connection_max");
 
         first.close();
         strict.open(client, "owner", "connection", _ -> null).create(watch("a", 0), 0);

@@ -1,6 +1,7 @@
 package io.balsa.simulator.property.storage;
 
 import io.balsa.kv.store.command.Command;
+import io.balsa.server.config.Settings;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.network.CallObserver;
@@ -31,8 +32,8 @@ public final class OnlyCompactionRemovesHistory implements Property {
                     }
                 };
         cluster.clientNetwork().observe(_ -> observer);
-        cluster.onStart(
-                member -> retention = Math.min(retention, member.config().history().revisions()));
+        cluster.onStart(member ->
+                retention = Math.min(retention, member.config().get(Settings.HISTORY_REVISIONS)));
         cluster.ledger().listen(this::onCommit);
     }
 

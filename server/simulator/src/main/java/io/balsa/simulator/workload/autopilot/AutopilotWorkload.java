@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.stream.Collectors.toCollection;
 
 import io.balsa.raft.model.LogTrust;
+import io.balsa.server.config.Settings;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.property.autopilot.AutomaticChanges;
@@ -240,6 +241,6 @@ public final class AutopilotWorkload implements Workload {
     }
 
     private static int priority(SimulatedServer member) {
-        return member.config().raft().options().priority();
+        return member.config().get(Settings.PRIORITY);
     }
 }

@@ -32,7 +32,7 @@ final class IdleLease {
         this.context = context;
         this.client = context.cluster().newClient("idle lease holder");
         context.settings().overrides().put("snapshot.entries_max", "" + SNAPSHOT_ENTRIES);
-        context.settings().overrides().put("raft.log_retention_entries", "0");
+        context.settings().overrides().put("internal.log_retention_entries", "0");
     }
 
     void start() {

@@ -28,7 +28,7 @@ public final class LocksWorkload implements Workload {
         this.contenders = new LockContenders<>(context, new Api(), NAME, "contender");
         if (context.oneIn(4)) {
             // Members then reject reads of waiters.
-            context.settings().overrides().put("limits.reads_max", "2");
+            context.settings().overrides().put("internal.reads_max", "2");
         }
     }
 

@@ -59,7 +59,7 @@ final class JavaWatcher {
         this.keys = client.javaClient(context.javaOptions()).asyncKeys();
         context.settings()
                 .overrides()
-                .put("limits.watches_per_connection_max", "" + CONNECTION_WATCHES_MAX);
+                .put("internal.watches_per_connection_max", "" + CONNECTION_WATCHES_MAX);
     }
 
     void start() {

@@ -93,7 +93,7 @@ class KvServiceTest {
 
     @Test
     void rejectsInvalidRequests() {
-        var server = members.alone(Map.of("limits.key_bytes_max", "10"));
+        var server = members.alone(Map.of("internal.key_bytes_max", "10"));
         var once = IdempotencyKey.newBuilder().setClientId(copyFromUtf8("me")).setOpens(true);
 
         rejects(server, ExecuteRequest.getDefaultInstance(), "no command");
@@ -101,7 +101,7 @@ class KvServiceTest {
         rejects(
                 server,
                 put("k".repeat(11), "1"),
-                "request is too large: a key has 11 bytes, limits.key_bytes_max is 10");
+                "request is too large: a key has 11 bytes, internal.key_bytes_max is 10");
         rejects(
                 server,
                 get("a", Consistency.CONSISTENCY_LOCAL).toBuilder().setIdempotencyKey(once).build(),

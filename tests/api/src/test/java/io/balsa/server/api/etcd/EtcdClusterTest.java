@@ -152,7 +152,7 @@ class EtcdClusterTest {
 
     @Test
     void addsVotersToAnUnhealthyClusterWithoutTheStrictCheck() {
-        var servers = members.three(Map.of("cluster.strict_reconfig_check", "false"));
+        var servers = members.three(Map.of("internal.strict_reconfig_check", "false"));
         var others = members.followers(servers);
         members.stop(others.getLast());
         members.advance(SILENCE);

@@ -49,7 +49,7 @@ class EtcdKvTest {
                         Map.of(
                                 "limits.request_bytes_max",
                                 Integer.toString(REQUEST_BYTES_MAX),
-                                "limits.key_bytes_max",
+                                "internal.key_bytes_max",
                                 "100",
                                 "limits.txn_operations_max",
                                 "2"));

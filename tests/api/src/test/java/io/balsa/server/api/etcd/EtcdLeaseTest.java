@@ -273,7 +273,7 @@ class EtcdLeaseTest {
     /// The rejection is confirmed by a second read, which begins when the first one completes.
     @Test
     void aCompletedReadLeavesItsPlaceToTheNextOne() {
-        var member = members.alone(Map.of("limits.reads_max", "1"));
+        var member = members.alone(Map.of("internal.reads_max", "1"));
         var unknown = LeaseRevokeRequest.newBuilder().setID(7).build();
 
         assertThatThrownBy(() ->

@@ -281,7 +281,7 @@ class EtcdLockTest {
 
     @Test
     void rejectsToWaitOverTheLimitOfWatches() {
-        var server = members.alone(Map.of("limits.watches_per_connection_max", "1"));
+        var server = members.alone(Map.of("internal.watches_per_connection_max", "1"));
         var _ = members.await(lock(server, 0));
 
         assertThatThrownBy(() -> members.await(lock(server, 0)))

@@ -54,7 +54,7 @@ class EtcdWatchTest {
                 members.alone(
                         Map.of(
                                 "limits.request_bytes_max", "1000",
-                                "limits.watches_per_connection_max", "9",
+                                "internal.watches_per_connection_max", "9",
                                 "limits.watch_progress_interval_ms", "100"));
         kv = KVGrpc.newBlockingStub(members.channel(server));
         watches = WatchClient.open(members, server);
@@ -159,7 +159,7 @@ class EtcdWatchTest {
         rejected(
                 watch("a"),
                 "balsa: this connection has 9 watches, and may not have more"
-                        + " (limits.watches_per_connection_max)");
+                        + " (internal.watches_per_connection_max)");
     }
 
     private void rejected(WatchCreateRequest.Builder request, String reason) {

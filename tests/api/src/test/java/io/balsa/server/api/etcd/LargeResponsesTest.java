@@ -70,7 +70,7 @@ class LargeResponsesTest {
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
     private final VirtualHttpClient http = members.http();
-    private final SimulatedServer server = members.alone(Map.of("storage.cache_bytes", "0"));
+    private final SimulatedServer server = members.alone(Map.of("internal.cache_bytes", "0"));
     private final KVGrpc.KVBlockingStub kv = KVGrpc.newBlockingStub(members.channel(server));
     private final List<KeyValue> stored = IntStream.range(0, KEYS).mapToObj(this::put).toList();
 
@@ -249,7 +249,7 @@ class LargeResponsesTest {
 
         assertThat(pins()).isZero();
         assertThat(range.end().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
-        assertThat(range.end().getDescription()).contains("limits.response_timeout_ms");
+        assertThat(range.end().getDescription()).contains("internal.response_timeout_ms");
     }
 
     @Test

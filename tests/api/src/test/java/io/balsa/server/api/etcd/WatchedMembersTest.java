@@ -101,9 +101,9 @@ class WatchedMembersTest {
                         Map.of(
                                 "cluster.bootstrap",
                                 "false",
-                                "raft.log_retention_entries",
+                                "internal.log_retention_entries",
                                 "0",
-                                "raft.log_retention_bytes",
+                                "internal.log_retention_bytes",
                                 "0"));
         var first = members.start(settings.getFirst());
         var second = members.start(settings.get(1));

@@ -23,7 +23,7 @@ class KeyValueRoutesTest {
 
     @BeforeEach
     void startAMember() {
-        server = members.alone(Map.of("limits.value_bytes_max", "1000"));
+        server = members.alone(Map.of("internal.value_bytes_max", "1000"));
     }
 
     @Test
@@ -188,7 +188,9 @@ class KeyValueRoutesTest {
         assertThat(send("POST", "/kv/k", "v".repeat(1001)))
                 .isEqualTo(
                         "413 {\"error\":\"request is too large: a value has 1001 bytes,"
-                                + " limits.value_bytes_max is 1000\",\"may_have_happened\":false}");
+                                + " internal.value_bytes_max"
+                                + " is"
+                                + " 1000\",\"may_have_happened\":false}");
     }
 
     @Test
@@ -217,7 +219,7 @@ class KeyValueRoutesTest {
 
     @Test
     void canBeLimitedToMonitoring() {
-        server.configure(VirtualMembers.settings(1, 1, Map.of("http.monitoring_only", "true")));
+        server.configure(VirtualMembers.settings(1, 1, Map.of("internal.monitoring_only", "true")));
         members.restart(server);
 
         assertThat(send("GET", "/livez", "")).startsWith("200 ");

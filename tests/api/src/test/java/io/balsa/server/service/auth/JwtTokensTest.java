@@ -185,7 +185,7 @@ class JwtTokensTest {
         assertInvalid(settings(JwtKeys.Method.HS256, PUBLIC_KEY, key), "needs a key");
         assertInvalid(settings(JwtKeys.Method.HS256, PRIVATE_KEY, write("")), "is empty");
         assertInvalid(settings(JwtKeys.Method.RS256, PRIVATE_KEY, directory), "cannot read");
-        assertInvalid(Map.of(PRIVATE_KEY, key.toString()), "needs auth.token");
+        assertInvalid(Map.of(PRIVATE_KEY, key.toString()), "set auth.token");
     }
 
     private static void assertInvalid(Map<String, String> more, String message) {
@@ -209,8 +209,9 @@ class JwtTokensTest {
     }
 
     private static Map<String, String> settings(JwtKeys.Method method, String key, Path file) {
-        var settings = new HashMap<>(Map.of("auth.token", "jwt", "auth.token_ttl_secs", "60"));
-        settings.put("auth.jwt_sign_method", method.name());
+        var settings =
+                new HashMap<>(Map.of("auth.token", method.name(), "auth.token_ttl_secs", "60"));
+
         settings.put(key, file.toString());
         return settings;
     }

@@ -231,7 +231,7 @@ class ClusterHealthTest {
 
     @Test
     void aDiskIsReportedBeforePutsAreRejected() {
-        var servers = members.three(Map.of("storage.file_bytes", "65536"));
+        var servers = members.three(Map.of("internal.file_bytes", "65536"));
         var disk = servers.getLast().disk();
 
         disk.limitCapacity(disk.usedBytes() + 400_000);

@@ -115,8 +115,8 @@ final class Deployment {
 
     Map<String, String> settings(int id, int size, History history) {
         var settings = VirtualMembers.settings(id, size, Map.of());
-        settings.put("storage.file_bytes", "20000");
-        settings.put("storage.cache_bytes", "0");
+        settings.put("internal.file_bytes", "20000");
+        settings.put("internal.cache_bytes", "0");
         settings.put("autopilot.stabilization_secs", "1");
         if (way == Way.INIT) {
             settings.put("cluster.bootstrap", "false");

@@ -172,7 +172,11 @@ class RemediesTest {
         members.cluster().expectRefusals();
         var servers =
                 members.three(
-                        Map.of("snapshot.entries_max", "50", "raft.log_retention_entries", "10"));
+                        Map.of(
+                                "snapshot.entries_max",
+                                "50",
+                                "internal.log_retention_entries",
+                                "10"));
         var leader = members.leader(servers);
         var others = members.followers(servers);
         members.advance(Duration.ofSeconds(1));

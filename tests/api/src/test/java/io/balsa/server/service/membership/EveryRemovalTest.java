@@ -165,7 +165,7 @@ class EveryRemovalTest {
     @CsvSource({"true, true", "true, false", "false, true", "false, false"})
     void aRemovalThatMayWaitSucceedsOnlyOnceThereIsAMajority(boolean isEtcd, boolean returns) {
         var removal = new Removal(3, Fault.DOWN, 1, 0, 2);
-        var servers = start(removal, Map.of("cluster.strict_reconfig_check", "false"));
+        var servers = start(removal, Map.of("internal.strict_reconfig_check", "false"));
         var leader = servers.getFirst();
         var request = RemoveRequest.newBuilder().addMembers(2).setWait(true).build();
         if (returns) {

@@ -32,13 +32,13 @@ class CatchUpSpaceTest {
         var servers =
                 members.three(
                         Map.of(
-                                "storage.file_bytes",
+                                "internal.file_bytes",
                                 "65536",
                                 "snapshot.bytes_max",
                                 "262144",
-                                "limits.in_flight_messages_max",
+                                "internal.in_flight_messages_max",
                                 "4",
-                                "raft.log_retention_bytes",
+                                "internal.log_retention_bytes",
                                 "65536"));
         servers.forEach(each -> each.disk().limitCapacity(DISK_BYTES));
         var leader = members.leader(servers);

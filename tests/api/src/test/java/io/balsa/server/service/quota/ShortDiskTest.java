@@ -21,9 +21,9 @@ class ShortDiskTest {
     private static final String VALUE = "x".repeat(10_000);
     private static final Map<String, String> SETTINGS =
             Map.of(
-                    "storage.file_bytes", "65536",
+                    "internal.file_bytes", "65536",
                     "snapshot.bytes_max", "262144",
-                    "raft.log_retention_bytes", "65536");
+                    "internal.log_retention_bytes", "65536");
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
 

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 
 /// A learner that cannot hold the store stops before it becomes a voter, and says what to raise.
 class SmallLearnerTest {
-    private static final Map<String, String> SETTINGS = Map.of("storage.file_bytes", "65536");
+    private static final Map<String, String> SETTINGS = Map.of("internal.file_bytes", "65536");
 
     /// Not an extension, which would fail a test in which a member stops.
     private final VirtualMembers members = new VirtualMembers();

@@ -35,7 +35,7 @@ class SpaceQuotaTest {
     private static final String FULL =
             "RESOURCE_EXHAUSTED: etcdserver: mvcc: database space exceeded";
     private static final String VALUE = "x".repeat(10_000);
-    private static final Map<String, String> SMALL_FILES = Map.of("storage.file_bytes", "65536");
+    private static final Map<String, String> SMALL_FILES = Map.of("internal.file_bytes", "65536");
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
     private final VirtualHttpClient http = members.http();
@@ -99,7 +99,7 @@ class SpaceQuotaTest {
     void aMemberThatMissedTheLastPutsDoesNotProlongTheAlarm() {
         var settings = new HashMap<>(SMALL_FILES);
         settings.putAll(
-                Map.of("snapshot.bytes_max", "786432", "raft.log_retention_bytes", "131072"));
+                Map.of("snapshot.bytes_max", "786432", "internal.log_retention_bytes", "131072"));
         var servers = members.three(settings);
         var leader = members.leader(servers);
         var follower = members.followers(servers).getFirst();

@@ -42,11 +42,11 @@ class DamagedValuesTest {
 
     private static final Map<String, String> SETTINGS =
             Map.of(
-                    "storage.file_bytes",
+                    "internal.file_bytes",
                     "20000",
-                    "storage.cache_bytes",
+                    "internal.cache_bytes",
                     "0",
-                    "storage.scrub_interval_secs",
+                    "internal.scrub_interval_secs",
                     "0");
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();

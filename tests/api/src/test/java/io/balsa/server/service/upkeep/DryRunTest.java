@@ -32,7 +32,7 @@ class DryRunTest {
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
     private final SimulatedServer server =
-            members.alone(Map.of("storage.file_bytes", "65536", "storage.cache_bytes", "0"));
+            members.alone(Map.of("internal.file_bytes", "65536", "internal.cache_bytes", "0"));
     private final StoreClient client = new StoreClient(members, server);
 
     @Test

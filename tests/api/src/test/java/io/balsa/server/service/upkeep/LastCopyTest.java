@@ -21,8 +21,8 @@ class LastCopyTest {
     private static final int KEYS = 200;
     private static final Map<String, String> SMALL_FILES =
             Map.of(
-                    "storage.file_bytes", "65536",
-                    "raft.log_retention_entries", "0");
+                    "internal.file_bytes", "65536",
+                    "internal.log_retention_entries", "0");
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
 

@@ -28,9 +28,9 @@ class UpkeepTest {
     /// Small files, no cache, and no snapshots but those that the upkeep requests.
     private static Map<String, String> settings(int scrubSeconds) {
         return Map.of(
-                "storage.file_bytes", "" + FILE_BYTES,
-                "storage.cache_bytes", "0",
-                "storage.scrub_interval_secs", "" + scrubSeconds);
+                "internal.file_bytes", "" + FILE_BYTES,
+                "internal.cache_bytes", "0",
+                "internal.scrub_interval_secs", "" + scrubSeconds);
     }
 
     private static String value(int key) {
@@ -114,9 +114,9 @@ class UpkeepTest {
             var server = servers.get(i);
             var sizes =
                     Map.of(
-                            "storage.file_bytes",
+                            "internal.file_bytes",
                             "" + (4_000 << i),
-                            "storage.cache_bytes",
+                            "internal.cache_bytes",
                             "" + 9_000 * i);
             server.configure(VirtualMembers.settings(i + 1, 3, sizes));
             members.restart(server);

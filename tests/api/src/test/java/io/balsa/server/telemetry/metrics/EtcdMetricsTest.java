@@ -236,7 +236,7 @@ class EtcdMetricsTest {
 
     @Test
     void countsCallsOfTheGatewayAndTimesThemIfExtensive() {
-        var server = members.alone(Map.of("metrics.extensive", "true"));
+        var server = members.alone(Map.of("internal.extensive_metrics", "true"));
         var put = "grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"}";
         var notFound = "grpc_server_handled_total{grpc_code=\"NotFound\"," + put;
         assertThat(scrape(server).of(notFound)).isZero();
@@ -264,8 +264,8 @@ class EtcdMetricsTest {
         var settings = VirtualMembers.settingsOfThree(Map.of());
         settings.forEach(each -> {
             each.put("cluster.bootstrap", "false");
-            each.put("raft.log_retention_entries", "0");
-            each.put("raft.log_retention_bytes", "0");
+            each.put("internal.log_retention_entries", "0");
+            each.put("internal.log_retention_bytes", "0");
         });
         var leader = members.start(settings.getFirst());
         var learner = members.start(settings.get(1));

@@ -34,7 +34,7 @@ class ServerMetricsTest {
 
     @Test
     void tracksASingleMember() {
-        var server = members.alone(Map.of("limits.value_bytes_max", "100"));
+        var server = members.alone(Map.of("internal.value_bytes_max", "100"));
         members.await(() ->
                 server.running().member().store().quotas().values().stream()
                         .anyMatch(quota -> !quota.equals(Quota.UNKNOWN)));
@@ -67,7 +67,7 @@ class ServerMetricsTest {
 
     @Test
     void countsStoreRequests() {
-        var server = members.alone(Map.of("limits.value_bytes_max", "100"));
+        var server = members.alone(Map.of("internal.value_bytes_max", "100"));
         http.post(server, "/kv/a", "1234");
         http.post(server, "/write", "{'Set':{'key':'b','value':'12'}}");
         http.post(server, "/kv/b", "1");
@@ -111,7 +111,7 @@ class ServerMetricsTest {
 
     @Test
     void countsReadsAndDeletesThatFail() {
-        var server = members.alone(Map.of("limits.key_bytes_max", "4"));
+        var server = members.alone(Map.of("internal.key_bytes_max", "4"));
 
         http.get(server, "/kv/too-long");
         http.send(server, "DELETE", "/kv/too-long", "");
@@ -126,8 +126,8 @@ class ServerMetricsTest {
         var settings = VirtualMembers.settingsOfThree(Map.of());
         settings.forEach(each -> {
             each.put("cluster.bootstrap", "false");
-            each.put("raft.log_retention_entries", "0");
-            each.put("raft.log_retention_bytes", "0");
+            each.put("internal.log_retention_entries", "0");
+            each.put("internal.log_retention_bytes", "0");
         });
         var first = members.start(settings.getFirst());
         var second = members.start(settings.get(1));

@@ -93,7 +93,7 @@ class HealthRoutesTest {
 
     @Test
     void hasExactlyEtcdsBodyWithoutDetails() {
-        var server = members.alone(Map.of("http.health_details", "false"));
+        var server = members.alone(Map.of("internal.as_etcd", "true"));
 
         assertThat(http.get(server, "/health"))
                 .isEqualTo("200 {\"health\":\"true\",\"reason\":\"\"}");

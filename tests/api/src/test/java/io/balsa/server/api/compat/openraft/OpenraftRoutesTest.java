@@ -21,7 +21,7 @@ class OpenraftRoutesTest {
 
     @BeforeEach
     void startAMember() {
-        server = members.alone(Map.of("limits.key_bytes_max", "100"));
+        server = members.alone(Map.of("internal.key_bytes_max", "100"));
     }
 
     @Test
@@ -110,7 +110,7 @@ class OpenraftRoutesTest {
         assertThat(http.post(server, "/read", "'" + "k".repeat(101) + "'"))
                 .isEqualTo(
                         "200 {\"Err\":{\"TooLarge\":{\"message\":\"request is too large: a key has"
-                                + " 101 bytes, limits.key_bytes_max is 100\","
+                                + " 101 bytes, internal.key_bytes_max is 100\","
                                 + "\"may_have_happened\":false}}}");
         assertThat(http.post(server, "/init", "[]"))
                 .startsWith("200 {\"Err\":{\"AlreadyBootstrapped\"");
