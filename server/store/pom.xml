@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
+      <artifactId>balsa-wire</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
       <artifactId>balsa-raft-core</artifactId>
     </dependency>
     <dependency>

@@ -7,22 +7,39 @@ import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
 import io.balsa.tls.TlsFailures;
 import io.balsa.wire.v1.ErrorDetail;
+import io.balsa.wire.v1.Reason;
 import io.grpc.Metadata;
 import io.grpc.Status;
-import io.grpc.protobuf.ProtoUtils;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Turns failed gRPC calls into [CallFailure]s.
 public final class GrpcFailures {
-    private static final Metadata.Key<ErrorDetail> DETAIL =
-            Metadata.Key.of(
-                    "balsa-error-bin",
-                    ProtoUtils.metadataMarshaller(ErrorDetail.getDefaultInstance()));
+
+    static final String INVALID_TOKEN = Reason.LOGIN_EXPIRED.etcdText();
+    static final String NO_TOKEN = "user name is empty";
+    private static final String OLD_TOKEN = "revision of auth store is old";
+
+    /// The messages of etcd for which [Reason] has no row.
+    private static final Map<String, Reason> OTHER_MESSAGES =
+            Map.of(
+                    "no leader yet",
+                    Reason.NO_LEADER,
+                    "requested lease not found",
+                    Reason.NOT_FOUND,
+                    OLD_TOKEN,
+                    Reason.LOGIN_EXPIRED,
+                    NO_TOKEN,
+                    Reason.UNAUTHENTICATED,
+                    "authentication failed, invalid user ID or password",
+                    Reason.UNAUTHENTICATED);
 
     /// What gRPC says when a port does not speak HTTP/2.
     private static final String NO_HTTP_2 = "First received frame was not SETTINGS";
@@ -35,18 +52,18 @@ public final class GrpcFailures {
     public static CallFailure of(Throwable thrown, Endpoint endpoint, boolean changes) {
         var status = Status.fromThrowable(thrown);
         var trailers = Status.trailersFromThrowable(thrown);
-        var detail = trailers == null ? null : trailers.get(DETAIL);
+        var detail = trailers == null ? null : trailers.get(Reason.TRAILER);
         var description = requireNonNullElse(status.getDescription(), status.getCode().name());
         if (detail != null && !detail.getMessage().isEmpty()) {
             description = detail.getMessage();
         }
         var message = "%s: %s".formatted(endpoint, description);
         if (detail == null) {
-            var known = EtcdFailure.of(status);
+            var known = ofEtcd(description);
             var isIndeterminate =
-                    known == null ? mayHaveBeenApplied(status) : known.mayHaveBeenApplied();
+                    known.map(GrpcFailures::isIndeterminate).orElse(mayHaveBeenApplied(status));
             return new CallFailure(
-                            known == null ? reason(status) : known.reason(),
+                            known.map(GrpcFailures::reason).orElse(reason(status)),
                             describe(status, endpoint, message),
                             changes && isIndeterminate,
                             null,
@@ -54,9 +71,9 @@ public final class GrpcFailures {
                     .at(endpoint);
         }
         return new CallFailure(
-                        isLoginExpired(description)
-                                ? FailureReason.LOGIN_EXPIRED
-                                : reason(detail, status),
+                        Reason.named(detail.getReason())
+                                .map(GrpcFailures::reason)
+                                .orElse(reason(status)),
                         message,
                         changes && detail.getMayHaveHappened(),
                         leader(detail),
@@ -64,21 +81,44 @@ public final class GrpcFailures {
                 .at(endpoint);
     }
 
-    /// The trailers of the same failure with another message. They still say whether the request
-    /// may have been applied.
-    static Metadata withMessage(Metadata trailers, String message) {
+    /// The reason of a failure without an [ErrorDetail], as from etcd. Its status codes alone are
+    /// ambiguous.
+    private static Optional<Reason> ofEtcd(String message) {
+        if (message.startsWith(Reason.ETCD_PREFIX + Reason.TIMED_OUT.etcdText())) {
+            return Optional.of(Reason.TIMED_OUT);
+        }
+        return Reason.ofEtcdMessage(message)
+                .or(() ->
+                        Optional.ofNullable(
+                                OTHER_MESSAGES.get(message.replace(Reason.ETCD_PREFIX, ""))));
+    }
+
+    /// etcd finds that a write exceeds its quota only after it has applied it.
+    private static boolean isIndeterminate(Reason ofEtcd) {
+        return ofEtcd == Reason.TIMED_OUT
+                || ofEtcd == Reason.STOPPED
+                || ofEtcd == Reason.STORE_FULL;
+    }
+
+    /// The trailers of the same failure as an expired login. They still say whether the request may
+    /// have been applied.
+    static Metadata asExpiredLogin(Metadata trailers) {
         var changed = new Metadata();
-        var detail = trailers.get(DETAIL);
+        var detail = trailers.get(Reason.TRAILER);
         if (detail != null) {
-            changed.put(DETAIL, detail.toBuilder().setMessage(message).build());
+            changed.put(
+                    Reason.TRAILER,
+                    detail.toBuilder()
+                            .setReason(Reason.LOGIN_EXPIRED.name())
+                            .clearMessage()
+                            .build());
         }
         return changed;
     }
 
     /// Whether this error message means that the client's token is no longer valid.
     public static boolean isLoginExpired(String message) {
-        return message.endsWith(EtcdFailure.INVALID_TOKEN)
-                || message.endsWith(EtcdFailure.OLD_TOKEN);
+        return message.endsWith(INVALID_TOKEN) || message.endsWith(OLD_TOKEN);
     }
 
     private static String describe(Status status, Endpoint endpoint, String message) {
@@ -111,33 +151,19 @@ public final class GrpcFailures {
                 .orElseGet(() -> "%s (%s)".formatted(message, cause.getMessage()));
     }
 
-    private static FailureReason reason(ErrorDetail detail, Status status) {
-        return switch (detail.getReason()) {
-            case REASON_INVALID ->
-                    switch (status.getCode()) {
-                        case NOT_FOUND -> FailureReason.UNKNOWN_MEMBER;
-                        case OUT_OF_RANGE -> reason(status);
-                        default -> FailureReason.INVALID;
-                    };
-            case REASON_NOT_FOUND -> FailureReason.NOT_FOUND;
-            case REASON_NO_LEADER, REASON_LEADER_CHANGED, REASON_LEADER_LOST ->
-                    FailureReason.NO_LEADER;
-            case REASON_NOT_LEADER -> FailureReason.NOT_LEADER;
-            case REASON_NOT_A_MEMBER -> FailureReason.NOT_A_MEMBER;
-            case REASON_OVERLOADED -> FailureReason.OVERLOADED;
-            case REASON_DISK_FULL -> FailureReason.DISK_FULL;
-            case REASON_STORE_FULL -> FailureReason.STORE_FULL;
-            case REASON_TOO_LARGE -> FailureReason.TOO_LARGE;
-            case REASON_TIMED_OUT -> FailureReason.TIMED_OUT;
-            case REASON_STOPPED -> FailureReason.STOPPED;
-            case REASON_SESSION_LOST -> FailureReason.SESSION_LOST;
-            case REASON_CHANGE_REJECTED -> FailureReason.CHANGE_REJECTED;
-            case REASON_ALREADY_INITIALIZED -> FailureReason.ALREADY_INITIALIZED;
-            case REASON_UNSPECIFIED, UNRECOGNIZED -> {
-                // As in etcd, a missing token has the status code of an invalid argument.
-                var known = EtcdFailure.of(status);
-                yield known == null ? reason(status) : known.reason();
-            }
+    /// Applications do not need to tell all reasons apart.
+    static FailureReason reason(Reason reason) {
+        return switch (reason) {
+            case LEADER_CHANGED, LEADER_LOST -> FailureReason.NO_LEADER;
+            case ALREADY_BOOTSTRAPPED -> FailureReason.ALREADY_INITIALIZED;
+            default ->
+                    Stream.of(FailureReason.values())
+                            .filter(own -> own.name().equals(reason.name()))
+                            .findFirst()
+                            .orElse(
+                                    reason.isTransient()
+                                            ? FailureReason.STOPPED
+                                            : FailureReason.INVALID);
         };
     }
 
@@ -149,11 +175,7 @@ public final class GrpcFailures {
                     isResponseTooLarge(status) ? FailureReason.TOO_LARGE : FailureReason.OVERLOADED;
             case INVALID_ARGUMENT ->
                     isRequestTooLarge(status) ? FailureReason.TOO_LARGE : FailureReason.INVALID;
-            case OUT_OF_RANGE ->
-                    requireNonNullElse(status.getDescription(), "").contains("compacted")
-                            ? FailureReason.COMPACTED
-                            : FailureReason.INVALID;
-            case FAILED_PRECONDITION -> FailureReason.INVALID;
+            case OUT_OF_RANGE, FAILED_PRECONDITION -> FailureReason.INVALID;
             case UNAUTHENTICATED -> FailureReason.UNAUTHENTICATED;
             case PERMISSION_DENIED -> FailureReason.PERMISSION_DENIED;
             case NOT_FOUND -> FailureReason.NOT_FOUND;

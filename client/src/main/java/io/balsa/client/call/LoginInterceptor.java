@@ -38,7 +38,7 @@ final class LoginInterceptor implements ClientInterceptor {
     /// It outlasts their attempts, because a member may queue a login for seconds.
     private static final long TIMEOUT_NANOS = Duration.ofSeconds(15).toNanos();
 
-    private static final String LOGIN_EXPIRED = "etcdserver: " + EtcdFailure.INVALID_TOKEN;
+    private static final String LOGIN_EXPIRED = "etcdserver: " + GrpcFailures.INVALID_TOKEN;
 
     /// They need no login, and must work without a quorum, which a login needs.
     private static final Set<String> PUBLIC_METHODS =
@@ -157,7 +157,7 @@ final class LoginInterceptor implements ClientInterceptor {
             if (isEnabled || wasDisabledSince(status)) {
                 super.onClose(
                         Status.UNAUTHENTICATED.withDescription(LOGIN_EXPIRED),
-                        GrpcFailures.withMessage(trailers, LOGIN_EXPIRED));
+                        GrpcFailures.asExpiredLogin(trailers));
             } else {
                 super.onClose(status, trailers);
             }
@@ -172,7 +172,7 @@ final class LoginInterceptor implements ClientInterceptor {
         }
 
         private static boolean lacksToken(@Nullable String error) {
-            return error != null && error.endsWith(EtcdFailure.NO_TOKEN);
+            return error != null && error.endsWith(GrpcFailures.NO_TOKEN);
         }
 
         /// Administration then needs the admin token, which the user's token hides.

@@ -6,10 +6,13 @@ import io.balsa.client.CallFailure;
 import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
 import io.balsa.wire.v1.ErrorDetail;
+import io.balsa.wire.v1.Reason;
 import io.grpc.Metadata;
 import io.grpc.Status;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.net.ConnectException;
 import java.nio.channels.ClosedChannelException;
@@ -35,13 +38,37 @@ class GrpcFailuresTest {
         assertThat(GrpcFailures.of(closed, MEMBER, false).mayHaveBeenApplied()).isFalse();
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void retriesWhatTheMemberCallsTransient(Reason reason) {
+        var trailers = new Metadata();
+        trailers.put(Reason.TRAILER, ErrorDetail.newBuilder().setReason(reason.name()).build());
+
+        var failure = GrpcFailures.of(reason.status().asRuntimeException(trailers), MEMBER, true);
+
+        assertThat(failure.reason().isTransient()).isEqualTo(reason.isTransient());
+        assertThat(failure.mayHaveBeenApplied()).isFalse();
+    }
+
+    @Test
+    void aWriteThatExceedsEtcdsQuotaMayHaveBeenApplied() {
+        var full =
+                Status.RESOURCE_EXHAUSTED.withDescription(
+                        "etcdserver: mvcc: database space exceeded");
+
+        var failure = GrpcFailures.of(full.asRuntimeException(), MEMBER, true);
+
+        assertThat(failure.reason()).isEqualTo(FailureReason.STORE_FULL);
+        assertThat(failure.mayHaveBeenApplied()).isTrue();
+    }
+
     @Test
     void aWriteThatIsReportedAsAnExpiredLoginMayStillHaveBeenApplied() {
         var trailers = new Metadata();
         trailers.put(
                 Metadata.Key.of("balsa-error-bin", Metadata.BINARY_BYTE_MARSHALLER),
                 ErrorDetail.newBuilder().setMayHaveHappened(true).build().toByteArray());
-        var expired = GrpcFailures.withMessage(trailers, EtcdFailure.INVALID_TOKEN);
+        var expired = GrpcFailures.asExpiredLogin(trailers);
 
         var failure =
                 GrpcFailures.of(Status.UNAUTHENTICATED.asRuntimeException(expired), MEMBER, true);

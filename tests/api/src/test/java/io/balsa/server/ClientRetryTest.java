@@ -11,8 +11,8 @@ import io.balsa.client.ClientOptions;
 import io.balsa.client.FailureReason;
 import io.balsa.client.KeyRange;
 import io.balsa.client.RangeQuery;
-import io.balsa.wire.v1.ErrorDetail.Reason;
 import io.balsa.wire.v1.ExecuteRequest;
+import io.balsa.wire.v1.Reason;
 import io.grpc.Status;
 
 import org.junit.jupiter.api.Test;
@@ -65,8 +65,8 @@ class ClientRetryTest {
     void retriesAWriteWithTheSameSerialUntilItSucceeds() {
         member.responds()
                 .fails(Status.UNAVAILABLE)
-                .fails(Status.UNAVAILABLE, Reason.REASON_LEADER_LOST, true)
-                .fails(Status.RESOURCE_EXHAUSTED, Reason.REASON_OVERLOADED, false);
+                .fails(Status.UNAVAILABLE, Reason.LEADER_LOST, true)
+                .fails(Status.RESOURCE_EXHAUSTED, Reason.OVERLOADED, false);
 
         assertThat(members.await(keys.put("k", "1")).origin().revision()).isEqualTo(7);
 
@@ -94,7 +94,7 @@ class ClientRetryTest {
 
     @Test
     void doesNotRetryAnInvalidRequest() {
-        member.responds().fails(Status.INVALID_ARGUMENT, Reason.REASON_INVALID, false);
+        member.responds().fails(Status.INVALID_ARGUMENT, Reason.INVALID, false);
 
         var failure = failure(keys.put("k", "1"));
 
@@ -107,7 +107,7 @@ class ClientRetryTest {
     void reportsAnUnknownOutcomeIfTheSessionIsLostAfterAnIndeterminateAttempt() {
         member.responds()
                 .fails(Status.UNAVAILABLE)
-                .fails(Status.FAILED_PRECONDITION, Reason.REASON_SESSION_LOST, false);
+                .fails(Status.FAILED_PRECONDITION, Reason.SESSION_LOST, false);
 
         var failure = failure(keys.put("k", "1"));
 

@@ -7,11 +7,11 @@ import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.RangeResponse;
 import io.balsa.wire.etcd.ResponseHeader;
 import io.balsa.wire.v1.ErrorDetail;
-import io.balsa.wire.v1.ErrorDetail.Reason;
 import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.ExecuteResponse;
 import io.balsa.wire.v1.IdempotencyKey;
 import io.balsa.wire.v1.KVServiceGrpc;
+import io.balsa.wire.v1.Reason;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;
@@ -31,10 +31,6 @@ import java.util.Queue;
 /// A server with scripted failures that are rare with real members. Without a script, it responds
 /// normally.
 final class ScriptedMember extends KVGrpc.KVImplBase {
-    private static final Metadata.Key<ErrorDetail> DETAIL =
-            Metadata.Key.of(
-                    "balsa-error-bin",
-                    ProtoUtils.metadataMarshaller(ErrorDetail.getDefaultInstance()));
 
     private static final ResponseHeader HEADER = ResponseHeader.newBuilder().setRevision(7).build();
 
@@ -96,9 +92,9 @@ final class ScriptedMember extends KVGrpc.KVImplBase {
 
     /// Fails one request with error details, like a real member.
     ScriptedMember fails(Status status, Reason reason, boolean mayHaveBeenApplied) {
-        var detail = ErrorDetail.newBuilder().setReason(reason);
+        var detail = ErrorDetail.newBuilder().setReason(reason.name());
         var trailers = new Metadata();
-        trailers.put(DETAIL, detail.setMayHaveHappened(mayHaveBeenApplied).build());
+        trailers.put(Reason.TRAILER, detail.setMayHaveHappened(mayHaveBeenApplied).build());
         script.add(new Step.Error(status, trailers));
         return this;
     }

@@ -85,7 +85,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                     module(
                             "server/store",
                             "io.balsa.kv.store..",
-                            List.of("raft/core", "raft/raft"),
+                            List.of("raft/core", "raft/raft", "server/api"),
                             with("org.slf4j..", "org.rocksdb")),
                     module("server/api", "io.balsa.wire..", List.of(), ANY),
                     module(

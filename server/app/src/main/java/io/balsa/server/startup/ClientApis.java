@@ -4,11 +4,10 @@ import io.balsa.raft.model.Membership;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.api.admin.AdminService;
 import io.balsa.server.api.admin.DebugService;
-import io.balsa.server.api.admin.ErrorDetailInterceptor;
+import io.balsa.server.api.admin.ErrorDetails;
 import io.balsa.server.api.admin.KvService;
 import io.balsa.server.api.admin.LeaseService;
 import io.balsa.server.api.admin.MemberAddressLookup;
-import io.balsa.server.api.admin.V1Errors;
 import io.balsa.server.api.admin.audit.AuditRoute;
 import io.balsa.server.api.admin.audit.RecentAuditLines;
 import io.balsa.server.api.admin.health.GrpcHealth;
@@ -68,7 +67,7 @@ public final class ClientApis implements AutoCloseable {
     private final Member member;
     private final ClientUrls urls;
     private final @Nullable Tracing tracing;
-    private final V1Errors errors;
+    private final ErrorDetails errors;
     private final AdminService admin;
     private final List<BindableService> etcd;
     private final OpenResources parts = new OpenResources();
@@ -81,11 +80,12 @@ public final class ClientApis implements AutoCloseable {
         this.urls = urls;
         this.tracing = tracing;
         this.errors =
-                new V1Errors(
+                new ErrorDetails(
                         member.store()::state,
                         new MemberAddressLookup(
                                 config.cluster().name(), urls::address, member.store()::members));
-        this.admin = parts.add(new AdminService(member, errors, urls.peer().toString()));
+        this.admin =
+                parts.add(new AdminService(member, errors.addresses(), urls.peer().toString()));
         this.etcd = etcd();
     }
 
@@ -94,13 +94,14 @@ public final class ClientApis implements AutoCloseable {
         var pipeline = member.pipeline();
         var grpc = new ArrayList<>(etcd);
         grpc.add(
-                new KvService(member.requests(), member.time(), errors, responseTimeoutNanos())
+                new KvService(member.requests(), member.time(), responseTimeoutNanos())
                         .bind(pipeline));
-        grpc.add(new LeaseService(member.leases(), errors, responseTimeoutNanos()).bind(pipeline));
+        grpc.add(new LeaseService(member.leases(), responseTimeoutNanos()).bind(pipeline));
         grpc.replaceAll(this::traced);
         grpc.add(admin.bind(pipeline));
         var debug = new DebugRequests(diagnostics, member.login(), member.environment().runtime());
-        grpc.add(new DebugService(debug, errors).bind(pipeline));
+        grpc.add(new DebugService(debug).bind(pipeline));
+        grpc.replaceAll(service -> () -> ServerInterceptors.intercept(service, errors));
         grpc.add(GrpcService.requirePublic(GrpcHealth.of(member.readiness())));
         grpc.add(GrpcService.requirePublic(ProtoReflectionServiceV1.newInstance()));
         return grpc;
@@ -111,7 +112,6 @@ public final class ClientApis implements AutoCloseable {
         return spans == null ? service : () -> ServerInterceptors.intercept(service, spans.calls());
     }
 
-    /// With error details for Balsa's own clients.
     private List<BindableService> etcd() {
         var store = member.store();
         var requests = member.requests();
@@ -119,7 +119,7 @@ public final class ClientApis implements AutoCloseable {
         var headers = new ResponseHeaders(member.environment().cluster(), config.node().id());
         var fragment = config.get(Settings.REQUEST_BYTES_MAX) + FRAGMENT_MARGIN_BYTES;
         var timeout = responseTimeoutNanos();
-        var details = new ErrorDetailInterceptor(errors);
+
         var leader = new LeaderRequirement(member.leaderPresence());
         return Stream.of(
                         new EtcdKv(requests, headers, timeout).bind(pipeline),
@@ -133,7 +133,7 @@ public final class ClientApis implements AutoCloseable {
                         cluster(headers).bind(pipeline),
                         maintenance(headers).bind(pipeline))
                 .<BindableService>map(
-                        service -> () -> ServerInterceptors.intercept(service, leader, details))
+                        service -> () -> ServerInterceptors.intercept(service, leader))
                 .toList();
     }
 

@@ -59,7 +59,6 @@ import io.balsa.simulator.world.SimulatedProcess;
 import io.balsa.simulator.world.World;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinResponse;
-import io.micrometer.core.instrument.Timer;
 
 import org.jspecify.annotations.Nullable;
 

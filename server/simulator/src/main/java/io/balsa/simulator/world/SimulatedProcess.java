@@ -5,7 +5,6 @@ import io.balsa.raft.testkit.world.SimulatedRuntime;
 import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.runtime.ServiceRuntime;
-import io.micrometer.core.instrument.Timer;
 
 import java.time.InstantSource;
 import java.util.ArrayDeque;

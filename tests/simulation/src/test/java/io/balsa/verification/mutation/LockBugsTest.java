@@ -67,7 +67,7 @@ class LockBugsTest {
                 PlantedBug.inService(
                         "a waiter leaves the queue if its member is too busy to read it",
                         "lock/Locks",
-                        new Change("known.category() == FailureCategory.OVERLOADED", "false")),
+                        new Change("known.reason() == Reason.OVERLOADED", "false")),
                 WaitersKeepTheirPlace.class);
     }
 

@@ -174,7 +174,7 @@ class RecipeBugsTest {
                         "a client does not log in once authentication is enabled",
                         "call/LoginInterceptor",
                         new Change(
-                                "error != null && error.endsWith(EtcdFailure.NO_TOKEN)", "false")),
+                                "error != null && error.endsWith(GrpcFailures.NO_TOKEN)", "false")),
                 EveryoneIsServed.class);
     }
 

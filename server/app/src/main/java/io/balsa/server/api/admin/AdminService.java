@@ -18,16 +18,17 @@ import io.balsa.server.service.pipeline.MembershipRequests;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
+import io.balsa.server.service.request.RequestFailure;
 import io.balsa.wire.v1.AdminServiceGrpc;
 import io.balsa.wire.v1.InitRequest;
 import io.balsa.wire.v1.MemberStatus;
 import io.balsa.wire.v1.MembershipResponse;
+import io.balsa.wire.v1.Reason;
 import io.balsa.wire.v1.RotateTokenKeyResponse;
 import io.balsa.wire.v1.SnapshotResponse;
 import io.balsa.wire.v1.TransferRequest;
 import io.balsa.wire.v1.TransferResponse;
 import io.grpc.BindableService;
-import io.grpc.StatusException;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -49,7 +50,7 @@ public final class AdminService implements AutoCloseable {
     private final HealthMonitor health;
     private final Login login;
     private final String peerAddress;
-    private final V1Errors errors;
+
     private final AdminResponses responses;
 
     /// The watchers, with their owners.
@@ -57,7 +58,7 @@ public final class AdminService implements AutoCloseable {
             Collections.synchronizedMap(new LinkedHashMap<>());
 
     /// @param peerAddress the member's peer address
-    public AdminService(Member member, V1Errors errors, String peerAddress) {
+    public AdminService(Member member, MemberAddressLookup addresses, String peerAddress) {
         this.admin = member.membership().admin();
         this.changes = member.membership();
         this.requests = member.requests();
@@ -65,12 +66,12 @@ public final class AdminService implements AutoCloseable {
         this.health = member.health();
         this.login = member.login();
         this.peerAddress = peerAddress;
-        this.errors = errors;
-        this.responses = new AdminResponses(errors.addresses());
+
+        this.responses = new AdminResponses(addresses);
     }
 
     public BindableService bind(Pipeline pipeline) {
-        return new GrpcService(pipeline, AdminServiceGrpc.getServiceDescriptor(), errors::of)
+        return new GrpcService(pipeline, AdminServiceGrpc.getServiceDescriptor())
                 .unary(AdminServiceGrpc.getStatusMethod(), _ -> Request.immediate(this::status))
                 .unary(AdminServiceGrpc.getHealthMethod(), _ -> Request.immediate(health::verdict))
                 .serverStreaming(AdminServiceGrpc.getWatchMethod(), (_, client) -> watch(client))
@@ -103,7 +104,9 @@ public final class AdminService implements AutoCloseable {
         return Request.of(call -> {
             if (Collections.frequency(List.copyOf(watchers.values()), call.owner())
                     >= WATCHERS_MAX) {
-                throw errors.tooMany("status watches by one client", WATCHERS_MAX);
+                throw RequestFailure.rejected(
+                        Reason.OVERLOADED,
+                        "too many status watches by one client, the limit is " + WATCHERS_MAX);
             }
             var watcher = new StatusWatcher(client, watchers::remove);
             watchers.put(watcher, call.owner());
@@ -115,10 +118,13 @@ public final class AdminService implements AutoCloseable {
     /// Ends the streams of all watchers.
     @Override
     public void close() {
-        List.copyOf(watchers.keySet()).forEach(watcher -> watcher.fail(errors.stopping()));
+        var stopping =
+                RequestFailure.rejected(
+                        Reason.STOPPED, "this member is shutting down: use another member");
+        List.copyOf(watchers.keySet()).forEach(watcher -> watcher.fail(stopping));
     }
 
-    private Request<MembershipResponse> init(InitRequest request) throws StatusException {
+    private Request<MembershipResponse> init(InitRequest request) throws RequestFailure {
         return changes.bootstrap(valid(() -> first(request.getMembersList())))
                 .map(this::membership);
     }
@@ -132,16 +138,15 @@ public final class AdminService implements AutoCloseable {
         return first;
     }
 
-    private Request<MembershipResponse> change(Supplier<Conditional> wanted)
-            throws StatusException {
+    private Request<MembershipResponse> change(Supplier<Conditional> wanted) throws RequestFailure {
         return changes.request(valid(wanted)).map(this::membership);
     }
 
-    private <T> T valid(Supplier<T> request) throws StatusException {
+    private <T> T valid(Supplier<T> request) throws RequestFailure {
         try {
             return request.get();
         } catch (IllegalArgumentException wrong) {
-            throw errors.invalid(String.valueOf(wrong.getMessage()));
+            throw RequestFailure.invalid(String.valueOf(wrong.getMessage()));
         }
     }
 
@@ -151,7 +156,7 @@ public final class AdminService implements AutoCloseable {
                 .build();
     }
 
-    private Request<TransferResponse> transfer(TransferRequest request) throws StatusException {
+    private Request<TransferResponse> transfer(TransferRequest request) throws RequestFailure {
         return changes.request(valid(() -> AdminRequests.of(request)))
                 .map(_ -> {
                     var status = status();

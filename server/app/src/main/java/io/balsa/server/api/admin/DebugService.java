@@ -17,13 +17,13 @@ import java.time.Duration;
 import java.util.Map;
 
 /// The gRPC service behind `balsa debug`.
-public record DebugService(DebugRequests requests, V1Errors errors) {
+public record DebugService(DebugRequests requests) {
     private static final Status REJECTED =
             Status.UNAUTHENTICATED.withDescription(
                     "wrong user or password, or the user does not have the role root");
 
     public BindableService bind(Pipeline pipeline) {
-        return new GrpcService(pipeline, DebugServiceGrpc.getServiceDescriptor(), errors::of)
+        return new GrpcService(pipeline, DebugServiceGrpc.getServiceDescriptor())
                 .unary(
                         DebugServiceGrpc.getCollectMethod(),
                         request -> requests.collect(profile(request)).map(DebugService::response))

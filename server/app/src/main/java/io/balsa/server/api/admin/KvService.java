@@ -8,6 +8,7 @@ import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
+import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.store.StoreResult;
 import io.balsa.server.service.time.TimeMarker;
 import io.balsa.wire.v1.ExecuteRequest;
@@ -17,16 +18,14 @@ import io.balsa.wire.v1.ReplayRequest;
 import io.balsa.wire.v1.ReplayResponse;
 import io.balsa.wire.v1.RevisionTimesResponse;
 import io.grpc.BindableService;
-import io.grpc.StatusException;
 
 /// Balsa's own key-value service: key history, sessions, migration, and basic put, get and delete.
 ///
 /// @param timeoutNanos how long a client may take nothing of a large response
-public record KvService(
-        StoreRequests requests, TimeMarker time, V1Errors errors, long timeoutNanos) {
+public record KvService(StoreRequests requests, TimeMarker time, long timeoutNanos) {
 
     public BindableService bind(Pipeline pipeline) {
-        return new GrpcService(pipeline, KVServiceGrpc.getServiceDescriptor(), errors::of)
+        return new GrpcService(pipeline, KVServiceGrpc.getServiceDescriptor())
                 .unaryOfAnySize(
                         KVServiceGrpc.getExecuteMethod(),
                         (request, _) -> execute(request),
@@ -38,7 +37,7 @@ public record KvService(
     }
 
     private Request<Response<ExecuteResponse>> execute(ExecuteRequest request)
-            throws StatusException {
+            throws RequestFailure {
         var command = request.getCommandCase();
         try {
             return Response.to(
@@ -46,7 +45,7 @@ public record KvService(
                     reply -> KvResponses.of(head(reply), command, reply.result()),
                     reply -> KvResponses.large(head(reply), reply.result()));
         } catch (IllegalArgumentException wrong) {
-            throw errors.invalid(String.valueOf(wrong.getMessage()));
+            throw RequestFailure.invalid(String.valueOf(wrong.getMessage()));
         }
     }
 

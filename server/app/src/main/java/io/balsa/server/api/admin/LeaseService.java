@@ -10,6 +10,7 @@ import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.store.StoreResult;
 import io.balsa.wire.v1.GrantLeaseRequest;
 import io.balsa.wire.v1.GrantLeaseResponse;
@@ -18,7 +19,6 @@ import io.balsa.wire.v1.LeaseServiceGrpc;
 import io.balsa.wire.v1.LeaseStatusRequest;
 import io.balsa.wire.v1.LeaseStatusResponse;
 import io.grpc.BindableService;
-import io.grpc.StatusException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +27,10 @@ import java.util.List;
 /// The gRPC service for leases with millisecond TTLs.
 ///
 /// @param timeoutNanos how long a client may take nothing of a large response
-public record LeaseService(Leases leases, V1Errors errors, long timeoutNanos) {
+public record LeaseService(Leases leases, long timeoutNanos) {
 
     public BindableService bind(Pipeline pipeline) {
-        return new GrpcService(pipeline, LeaseServiceGrpc.getServiceDescriptor(), errors::of)
+        return new GrpcService(pipeline, LeaseServiceGrpc.getServiceDescriptor())
                 .unary(LeaseServiceGrpc.getGrantMethod(), this::grant)
                 .unaryOfAnySize(
                         LeaseServiceGrpc.getStatusMethod(),
@@ -38,11 +38,11 @@ public record LeaseService(Leases leases, V1Errors errors, long timeoutNanos) {
                         timeoutNanos);
     }
 
-    private Request<GrantLeaseResponse> grant(GrantLeaseRequest request) throws StatusException {
+    private Request<GrantLeaseResponse> grant(GrantLeaseRequest request) throws RequestFailure {
         var id = request.getId() == 0 ? leases.newId() : request.getId();
         var ttlMillis = request.getTtlMillis();
         if (ttlMillis == 0) {
-            throw errors.invalid("ttl_millis is required");
+            throw RequestFailure.invalid("ttl_millis is required");
         }
         return leases.grant(id, ttlMillis < 0 ? Long.MAX_VALUE : ttlMillis)
                 .map(reply ->

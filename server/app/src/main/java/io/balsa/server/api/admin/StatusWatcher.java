@@ -3,8 +3,8 @@ package io.balsa.server.api.admin;
 import io.balsa.raft.Subscription;
 import io.balsa.server.api.binding.ServerStream;
 import io.balsa.server.service.membership.ClusterAdmin;
+import io.balsa.server.service.request.RequestFailure;
 import io.balsa.wire.v1.MemberStatus;
-import io.grpc.StatusException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +56,7 @@ final class StatusWatcher {
         }
     }
 
-    synchronized void fail(StatusException reason) {
+    synchronized void fail(RequestFailure reason) {
         if (!isDone) {
             end();
             client.fail(reason);

@@ -1,12 +1,18 @@
 package io.balsa.server.api.binding;
 
+import io.balsa.kv.store.model.ValueUnavailableException;
+import io.balsa.server.net.grpc.CallErrorInterceptor;
 import io.balsa.server.net.grpc.GrpcCalls;
+import io.balsa.server.net.limit.UnexpectedErrorLog;
 import io.balsa.server.service.admission.WorkClass;
+import io.balsa.server.service.lock.LockFailure;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Endpoint;
 import io.balsa.server.service.pipeline.Endpoints;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.request.FailureCauses;
+import io.balsa.server.service.request.RequestFailure;
 import io.grpc.Attributes;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
@@ -16,9 +22,12 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
+import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
+
+import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -31,19 +40,47 @@ import java.util.function.Supplier;
 /// A gRPC service whose methods are served by the [Pipeline]. Add all methods before the first
 /// call.
 public final class GrpcService implements BindableService {
+    private static final UnexpectedErrorLog UNEXPECTED =
+            new UnexpectedErrorLog(LoggerFactory.getLogger(GrpcService.class));
+
     private final Pipeline pipeline;
     private final ServiceDescriptor generated;
     private final Function<Throwable, StatusException> errors;
     private final List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>();
 
-    /// @param errors converts a failure for the clients of this service
+    /// For a service that reports each failure with its own message.
+    public GrpcService(Pipeline pipeline, ServiceDescriptor generated) {
+        this(
+                pipeline,
+                generated,
+                failure -> failure.reason().status().withDescription(failure.getMessage()));
+    }
+
+    /// @param status describes a failure for the clients of this service
     public GrpcService(
             Pipeline pipeline,
             ServiceDescriptor generated,
-            Function<Throwable, StatusException> errors) {
+            Function<RequestFailure, Status> status) {
         this.pipeline = pipeline;
         this.generated = generated;
-        this.errors = errors;
+        this.errors = failure -> exception(failure, status);
+    }
+
+    /// The error with which a call ends. Its cause is the [RequestFailure], if there is one.
+    public static StatusException exception(
+            Throwable failure, Function<RequestFailure, Status> status) {
+        return switch (FailureCauses.of(failure)) {
+            case RequestFailure known -> status.apply(known).withCause(known).asException();
+            case ValueUnavailableException damage -> exception(RequestFailure.of(damage), status);
+            case StatusException known -> known;
+            // In etcd, all errors of locks and elections have this code.
+            case LockFailure known ->
+                    Status.UNKNOWN.withDescription(known.getMessage()).asException();
+            case Throwable unexpected -> {
+                UNEXPECTED.log("could not handle a request", unexpected);
+                yield CallErrorInterceptor.BUG.asException();
+            }
+        };
     }
 
     /// Checks a third-party service, whose calls bypass the [Pipeline].

@@ -12,7 +12,6 @@ import io.balsa.server.service.pipeline.Endpoints;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.request.Credentials;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
 
@@ -124,28 +123,12 @@ public record HttpApi(HttpRoutes routes, Pipeline pipeline, ErrorFormat errors) 
         if (!(FailureCauses.of(failure) instanceof RequestFailure known)) {
             throw new CompletionException(FailureCauses.of(failure));
         }
-        var status = status(known.category());
-        return switch (known.category()) {
-            case UNAUTHENTICATED ->
+        var status = known.reason().httpStatus();
+        return switch (known.reason()) {
+            case UNAUTHENTICATED, LOGIN_EXPIRED ->
                     ErrorFormat.PLAIN.of(status, known).with("www-authenticate", "Bearer");
             case PERMISSION_DENIED -> ErrorFormat.PLAIN.of(status, known);
             default -> errors.of(status, known);
-        };
-    }
-
-    private static int status(FailureCategory category) {
-        return switch (category) {
-            case INVALID, OUT_OF_RANGE -> 400;
-            case UNAUTHENTICATED -> 401;
-            case PERMISSION_DENIED -> 403;
-            case NOT_FOUND, UNKNOWN_MEMBER -> 404;
-            case CONFLICT, SESSION_LOST, ALREADY_BOOTSTRAPPED, CHANGE_REJECTED -> 409;
-            case TOO_LARGE -> 413;
-            case OVERLOADED -> 429;
-            case UNREADABLE_COMMAND -> 500;
-            case NO_LEADER, NOT_LEADER, LEADER_CHANGED, VALUE_UNAVAILABLE, STOPPED -> 503;
-            case LEADER_LOST, TIMED_OUT -> 504;
-            case DISK_FULL, STORE_FULL -> 507;
         };
     }
 }

@@ -7,10 +7,10 @@ import io.balsa.server.net.large.LazyMessage;
 import io.balsa.server.net.large.MessagePieces;
 import io.balsa.server.net.large.MessageSink;
 import io.balsa.server.service.pipeline.Call;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.Scheduler;
+import io.balsa.wire.v1.Reason;
 import io.grpc.Status;
 import io.grpc.StatusException;
 
@@ -104,7 +104,7 @@ public final class LargeMessageSender {
     /// A response that has begun outlasts a busy moment, or its client would start all over.
     private void onFailure(Throwable failure) {
         if (FailureCauses.of(failure) instanceof RequestFailure dropped
-                && dropped.category() == FailureCategory.OVERLOADED) {
+                && dropped.reason() == Reason.OVERLOADED) {
             scheduler.schedule(this::queueNext, RETRY_NANOS);
         } else {
             done.completeExceptionally(failure);

@@ -1,9 +1,9 @@
 package io.balsa.server.api.binding;
 
 import io.balsa.server.service.pipeline.Call;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.request.RequestMemory;
+import io.balsa.wire.v1.Reason;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -89,7 +89,7 @@ final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
 
     private static RequestFailure overloaded() {
         return RequestFailure.rejected(
-                FailureCategory.OVERLOADED,
+                Reason.OVERLOADED,
                 "too many stream requests are pending or have unread responses:"
                         + " send fewer at a time, or use another member");
     }

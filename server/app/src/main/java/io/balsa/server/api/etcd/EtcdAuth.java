@@ -93,7 +93,7 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
                     "balsa: hashedPassword is not a bcrypt or Argon2id hash in Base64");
 
     public BindableService bind(Pipeline pipeline) {
-        return new GrpcService(pipeline, AuthGrpc.getServiceDescriptor(), EtcdErrors::exception)
+        return new GrpcService(pipeline, AuthGrpc.getServiceDescriptor(), EtcdErrors::of)
                 .unary(AuthGrpc.getAuthEnableMethod(), _ -> authEnable())
                 .unary(AuthGrpc.getAuthDisableMethod(), _ -> authDisable())
                 .unary(AuthGrpc.getAuthStatusMethod(), _ -> authStatus())

@@ -70,7 +70,7 @@ public final class EtcdCluster {
 
     public BindableService bind(Pipeline pipeline) {
         return new GrpcService(
-                        pipeline, ClusterGrpc.getServiceDescriptor(), MemberErrors::exception)
+                        pipeline, ClusterGrpc.getServiceDescriptor(), EtcdErrors::ofMembership)
                 .unary(ClusterGrpc.getMemberListMethod(), this::memberList)
                 .unary(ClusterGrpc.getMemberAddMethod(), this::memberAdd)
                 .unary(ClusterGrpc.getMemberRemoveMethod(), this::memberRemove)
@@ -167,10 +167,10 @@ public final class EtcdCluster {
             }
             var isPromotion = !(wanted instanceof ClusterChange.Remove);
             if (isPromotion && membership.isVoter(id)) {
-                throw MemberErrors.NOT_A_LEARNER.asException();
+                throw EtcdErrors.NOT_A_LEARNER.asException();
             }
             var changed = request.action().execute(call);
-            return isPromotion ? changed.exceptionallyCompose(MemberErrors::ofPromotion) : changed;
+            return isPromotion ? changed.exceptionallyCompose(EtcdErrors::ofPromotion) : changed;
         });
     }
 
@@ -202,7 +202,7 @@ public final class EtcdCluster {
         try {
             return new PeerUrls(urls);
         } catch (IllegalArgumentException invalid) {
-            throw MemberErrors.BAD_URLS.withCause(invalid).asException();
+            throw EtcdErrors.BAD_URLS.withCause(invalid).asException();
         }
     }
 

@@ -31,7 +31,7 @@ public record EtcdElection(ClientElections elections, ResponseHeaders headers) {
             Status.UNKNOWN.withDescription("\"leader\" field must be provided");
 
     public BindableService bind(Pipeline pipeline) {
-        return new GrpcService(pipeline, ElectionGrpc.getServiceDescriptor(), EtcdErrors::exception)
+        return new GrpcService(pipeline, ElectionGrpc.getServiceDescriptor(), EtcdErrors::of)
                 .unary(ElectionGrpc.getCampaignMethod(), this::campaign)
                 .unary(ElectionGrpc.getProclaimMethod(), this::proclaim)
                 .unary(ElectionGrpc.getResignMethod(), this::resign)

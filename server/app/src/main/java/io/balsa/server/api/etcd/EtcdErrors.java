@@ -1,15 +1,15 @@
 package io.balsa.server.api.etcd;
 
 import io.balsa.kv.store.model.Problem;
-import io.balsa.kv.store.model.ValueUnavailableException;
-import io.balsa.server.net.limit.UnexpectedErrorLog;
-import io.balsa.server.service.lock.LockFailure;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.wire.v1.Reason;
 import io.grpc.Status;
 import io.grpc.StatusException;
 
-import org.slf4j.LoggerFactory;
+import java.util.concurrent.CompletableFuture;
 
 /// Converts failures into etcd's errors. Clients check the code, and some check the message.
 final class EtcdErrors {
@@ -23,42 +23,35 @@ final class EtcdErrors {
     static final Status STREAM_FILTER =
             Status.UNIMPLEMENTED.withDescription("RangeStream does not support revision filters");
 
-    static final Status NO_LEADER = etcd(Status.UNAVAILABLE, "no leader");
+    static final Status NO_LEADER = of(Reason.NO_LEADER);
     static final Status STARTING = etcd(Status.UNAVAILABLE, "no leader yet");
-    static final Status SERVER_STOPPED = etcd(Status.UNAVAILABLE, "server stopped");
+    static final Status SERVER_STOPPED = of(Reason.STOPPED);
 
     static final Status BAD_TRANSFEREE = etcd(Status.FAILED_PRECONDITION, "bad leader transferee");
-    static final Status NOT_LEADER = etcd(Status.FAILED_PRECONDITION, "not leader");
+    static final Status NOT_LEADER = of(Reason.NOT_LEADER);
     static final Status NO_VERSION = invalid("wrong downgrade target version format");
     static final Status BAD_DOWNGRADE = invalid("invalid downgrade target version");
     static final Status NO_DOWNGRADE =
             etcd(Status.FAILED_PRECONDITION, "no inflight downgrade job");
-    static final Status MEMBER_NOT_FOUND = etcd(Status.NOT_FOUND, "member not found");
-
-    private static final String TIMED_OUT = "request timed out";
-
-    private static final UnexpectedErrorLog UNEXPECTED =
-            new UnexpectedErrorLog(LoggerFactory.getLogger(EtcdErrors.class));
+    static final Status MEMBER_NOT_FOUND = of(Reason.UNKNOWN_MEMBER);
+    static final Status BAD_URLS = invalid("given member URLs are invalid");
+    static final Status URL_EXISTS = etcd(Status.FAILED_PRECONDITION, "Peer URLs already exists");
+    static final Status NOT_A_LEARNER =
+            etcd(Status.FAILED_PRECONDITION, "can only promote a learner member");
+    private static final Status NOT_IN_SYNC =
+            etcd(
+                    Status.FAILED_PRECONDITION,
+                    "can only promote a learner member which is in sync with leader");
+    private static final Status TOO_FEW_MEMBERS =
+            etcd(
+                    Status.FAILED_PRECONDITION,
+                    "re-configuration failed due to not enough started members");
 
     private EtcdErrors() {}
 
     /// Converts any failure of a request.
     static StatusException exception(Throwable failure) {
-        return switch (FailureCauses.of(failure)) {
-            case RequestFailure known -> of(known).withCause(known).asException();
-            case ValueUnavailableException damage -> exception(RequestFailure.of(damage));
-            case StatusException known -> known;
-            // In etcd, all errors of these services have this code.
-            case LockFailure known ->
-                    Status.UNKNOWN.withDescription(known.getMessage()).asException();
-
-            case Throwable unexpected -> {
-                UNEXPECTED.log("could not handle a request", unexpected);
-                yield Status.INTERNAL
-                        .withDescription("balsa: internal error, see this member's log")
-                        .asException();
-            }
-        };
+        return GrpcService.exception(failure, EtcdErrors::of);
     }
 
     static Status of(Problem problem) {
@@ -69,42 +62,50 @@ final class EtcdErrors {
     /// been applied. Here, "leader changed" and "no leader" mean that it was not.
     static Status of(RequestFailure failure) {
         var message = String.valueOf(failure.getMessage());
-        return switch (failure.category()) {
-            case INVALID -> invalid(message);
-            case TOO_LARGE -> invalid("request is too large");
-            case OUT_OF_RANGE -> etcd(Status.OUT_OF_RANGE, message);
-            case NOT_FOUND -> etcd(Status.NOT_FOUND, message);
-            case CONFLICT, SESSION_LOST, ALREADY_BOOTSTRAPPED, CHANGE_REJECTED ->
-                    etcd(Status.FAILED_PRECONDITION, message);
+        return switch (failure.reason()) {
+            case NO_LEADER, LEADER_CHANGED, OVERLOADED ->
+                    of(failure.mayHaveBeenApplied() ? Reason.TIMED_OUT : failure.reason());
             // etcd's clients log in when they see this code with this message.
             case UNAUTHENTICATED ->
                     message.equals(Problem.USER_EMPTY.message())
                             ? invalid(message)
                             : etcd(Status.UNAUTHENTICATED, message);
-            case PERMISSION_DENIED -> etcd(Status.PERMISSION_DENIED, message);
-            case UNREADABLE_COMMAND -> etcd(Status.INTERNAL, message);
-            case UNKNOWN_MEMBER -> MEMBER_NOT_FOUND;
-            case NOT_LEADER -> NOT_LEADER;
-            case NO_LEADER -> unavailable(failure, "no leader");
-            case LEADER_CHANGED -> unavailable(failure, "leader changed");
-            case LEADER_LOST ->
-                    etcd(
-                            Status.UNAVAILABLE,
-                            TIMED_OUT + ", possibly due to previous leader failure");
-            case OVERLOADED ->
-                    failure.mayHaveBeenApplied()
-                            ? etcd(Status.UNAVAILABLE, TIMED_OUT)
-                            : etcd(Status.RESOURCE_EXHAUSTED, "too many requests");
-            case DISK_FULL, STORE_FULL ->
-                    etcd(Status.RESOURCE_EXHAUSTED, "mvcc: database space exceeded");
-            case TIMED_OUT -> etcd(Status.UNAVAILABLE, TIMED_OUT);
             case VALUE_UNAVAILABLE -> Status.UNAVAILABLE.withDescription("balsa: " + message);
-            case STOPPED -> SERVER_STOPPED;
+            default ->
+                    failure.reason().etcdText().isEmpty()
+                            ? etcd(failure.reason().status(), message)
+                            : of(failure.reason());
         };
     }
 
-    private static Status unavailable(RequestFailure failure, String ifNotApplied) {
-        return etcd(Status.UNAVAILABLE, failure.mayHaveBeenApplied() ? TIMED_OUT : ifNotApplied);
+    private static Status of(Reason reason) {
+        return etcd(reason.status(), reason.etcdText());
+    }
+
+    /// A failure of the membership service.
+    static Status ofMembership(RequestFailure failure) {
+        return switch (failure.rejection()) {
+            case ChangeRejection.NoMajorityLeft _ -> etcd(Status.UNAVAILABLE, "unhealthy cluster");
+            case ChangeRejection.EmptyMembership _, ChangeRejection.NotCaughtUp _ ->
+                    TOO_FEW_MEMBERS;
+            case ChangeRejection.MemberExists _ -> URL_EXISTS;
+            case null ->
+                    switch (failure.reason()) {
+                        case INVALID -> BAD_URLS;
+                        case CHANGE_REJECTED -> TOO_FEW_MEMBERS;
+                        default -> of(failure);
+                    };
+            default -> of(failure);
+        };
+    }
+
+    /// A learner that has not caught up is out of sync for its own promotion, and an unstarted
+    /// member for any other change.
+    static <T> CompletableFuture<T> ofPromotion(Throwable failure) {
+        var isBehind =
+                FailureCauses.of(failure) instanceof RequestFailure known
+                        && known.rejection() instanceof ChangeRejection.NotCaughtUp;
+        return CompletableFuture.failedFuture(isBehind ? NOT_IN_SYNC.asException() : failure);
     }
 
     /// The error for a feature of etcd that Balsa does not support (yet).
@@ -117,6 +118,6 @@ final class EtcdErrors {
     }
 
     private static Status etcd(Status code, String message) {
-        return code.withDescription("etcdserver: " + message);
+        return code.withDescription(Reason.ETCD_PREFIX + message);
     }
 }

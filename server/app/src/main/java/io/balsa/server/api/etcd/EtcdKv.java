@@ -35,7 +35,7 @@ import io.grpc.StatusException;
 public record EtcdKv(StoreRequests requests, ResponseHeaders headers, long timeoutNanos) {
 
     public BindableService bind(Pipeline pipeline) {
-        return new GrpcService(pipeline, KVGrpc.getServiceDescriptor(), EtcdErrors::exception)
+        return new GrpcService(pipeline, KVGrpc.getServiceDescriptor(), EtcdErrors::of)
                 .unaryOfAnySize(
                         KVGrpc.getRangeMethod(), (request, _) -> range(request), timeoutNanos)
                 .serverStreaming(KVGrpc.getRangeStreamMethod(), this::rangeStream)

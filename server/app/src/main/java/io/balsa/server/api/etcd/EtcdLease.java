@@ -37,7 +37,7 @@ public record EtcdLease(Leases leases, ResponseHeaders headers, long timeoutNano
     private static final int RENEWALS_MAX = 4_096;
 
     public BindableService bind(Pipeline pipeline) {
-        return new GrpcService(pipeline, LeaseGrpc.getServiceDescriptor(), EtcdErrors::exception)
+        return new GrpcService(pipeline, LeaseGrpc.getServiceDescriptor(), EtcdErrors::of)
                 .unary(LeaseGrpc.getLeaseGrantMethod(), this::grant)
                 .unary(LeaseGrpc.getLeaseRevokeMethod(), this::revoke)
                 .eachRequest(LeaseGrpc.getLeaseKeepAliveMethod(), RENEWALS_MAX, this::keepAlive)

@@ -19,7 +19,7 @@ import io.grpc.BindableService;
 public record EtcdLock(Locks locks, ResponseHeaders headers) {
 
     public BindableService bind(Pipeline pipeline) {
-        return new GrpcService(pipeline, LockGrpc.getServiceDescriptor(), EtcdErrors::exception)
+        return new GrpcService(pipeline, LockGrpc.getServiceDescriptor(), EtcdErrors::of)
                 .unary(LockGrpc.getLockMethod(), this::lock)
                 .unary(LockGrpc.getUnlockMethod(), this::unlock);
     }

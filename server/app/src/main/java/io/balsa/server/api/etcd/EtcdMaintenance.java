@@ -17,8 +17,8 @@ import io.balsa.server.service.pipeline.MembershipRequests;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
-import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.PermissionCheck;
+import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.wire.etcd.AlarmMember;
 import io.balsa.wire.etcd.AlarmRequest;
@@ -38,6 +38,7 @@ import io.balsa.wire.etcd.MoveLeaderRequest;
 import io.balsa.wire.etcd.MoveLeaderResponse;
 import io.balsa.wire.etcd.SnapshotResponse;
 import io.balsa.wire.etcd.StatusResponse;
+import io.balsa.wire.v1.Reason;
 import io.grpc.BindableService;
 import io.grpc.Status;
 import io.grpc.StatusException;
@@ -85,9 +86,7 @@ public final class EtcdMaintenance {
 
     public BindableService bind(Pipeline pipeline) {
         return new GrpcService(
-                        pipeline,
-                        MaintenanceGrpc.getServiceDescriptor(),
-                        EtcdMaintenance::exception)
+                        pipeline, MaintenanceGrpc.getServiceDescriptor(), EtcdMaintenance::status)
                 .unary(MaintenanceGrpc.getAlarmMethod(), this::alarm)
                 .unary(MaintenanceGrpc.getStatusMethod(), _ -> status())
                 .unary(MaintenanceGrpc.getHashMethod(), _ -> hash())
@@ -273,12 +272,10 @@ public final class EtcdMaintenance {
         return backups.download(new SnapshotStream(client));
     }
 
-    private static StatusException exception(Throwable failure) {
-        var cause = FailureCauses.of(failure);
-        return cause instanceof BackupRequests.BusyException
-                ? Status.RESOURCE_EXHAUSTED
-                        .withDescription("balsa: " + cause.getMessage())
-                        .asException()
-                : EtcdErrors.exception(failure);
+    /// Operators call this service, and need to know which limit they have reached.
+    private static Status status(RequestFailure failure) {
+        return failure.reason() == Reason.OVERLOADED && !failure.mayHaveBeenApplied()
+                ? failure.reason().status().withDescription("balsa: " + failure.getMessage())
+                : EtcdErrors.of(failure);
     }
 }

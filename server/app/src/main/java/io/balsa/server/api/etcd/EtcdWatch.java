@@ -33,7 +33,7 @@ public final class EtcdWatch {
         var method =
                 generated.toBuilder(generated.getRequestMarshaller(), EncodedResponse.MARSHALLER)
                         .build();
-        return new GrpcService(pipeline, WatchGrpc.getServiceDescriptor(), EtcdErrors::exception)
+        return new GrpcService(pipeline, WatchGrpc.getServiceDescriptor(), EtcdErrors::of)
                 .stream(
                         method,
                         (caller, call) ->

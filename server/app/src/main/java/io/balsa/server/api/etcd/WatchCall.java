@@ -17,7 +17,6 @@ import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.watch.EventBatch;
@@ -31,6 +30,7 @@ import io.balsa.wire.etcd.WatchCreateRequest;
 import io.balsa.wire.etcd.WatchCreateRequest.FilterType;
 import io.balsa.wire.etcd.WatchRequest;
 import io.balsa.wire.etcd.WatchResponse;
+import io.balsa.wire.v1.Reason;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -355,7 +355,7 @@ final class WatchCall implements WatchClient {
             if (!caller.memory().stayOpen(message.size() > UNCHARGED_BYTES ? message.size() : 0)) {
                 onFailure(
                         RequestFailure.dropped(
-                                FailureCategory.OVERLOADED,
+                                Reason.OVERLOADED,
                                 "too many large stream requests are in progress"));
                 return;
             }

@@ -3,20 +3,37 @@ package io.balsa.server.api.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.store.model.Problem;
+import io.balsa.wire.v1.Reason;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+
+import java.nio.file.Path;
 
 class EtcdErrorsTest {
     /// Clients compare the whole text, so it cannot say which quota is exhausted.
     @ParameterizedTest
     @EnumSource
     void keepsTheMessageOfEveryStoreError(Problem problem) {
-        var isFull = problem.category() == Problem.Category.STORE_FULL;
+        var isFull = problem.reason() == Reason.STORE_FULL;
 
         assertThat(EtcdErrors.of(problem).getDescription())
                 .isEqualTo(
                         "etcdserver: "
                                 + (isFull ? "mvcc: database space exceeded" : problem.message()));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theDocumentationHasEveryReason(Reason reason) {
+        assertThat(Path.of("../../docs/use/api.md"))
+                .content()
+                .contains(
+                        "| `%s` | `%s` | %d | %s |"
+                                .formatted(
+                                        reason,
+                                        reason.status().getCode(),
+                                        reason.httpStatus(),
+                                        reason.isTransient() ? "yes" : "no"));
     }
 }

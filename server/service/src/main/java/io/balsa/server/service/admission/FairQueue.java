@@ -2,9 +2,9 @@ package io.balsa.server.service.admission;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.Scheduler;
+import io.balsa.wire.v1.Reason;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -123,7 +123,7 @@ public final class FairQueue {
 
     private static RequestFailure overloaded() {
         return RequestFailure.dropped(
-                FailureCategory.OVERLOADED,
+                Reason.OVERLOADED,
                 "too many requests from this client are queued on this member:"
                         + " reduce concurrency and retry");
     }

@@ -1,7 +1,7 @@
 package io.balsa.server.service.auth;
 
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +35,6 @@ public record AdminPolicy(boolean hasToken, boolean admitsCertificates) {
                         ? "invalid admin token: "
                         : "this operation requires admin credentials: ";
         return RequestFailure.rejected(
-                FailureCategory.UNAUTHENTICATED, problem + String.join(", or ", remedies));
+                Reason.UNAUTHENTICATED, problem + String.join(", or ", remedies));
     }
 }

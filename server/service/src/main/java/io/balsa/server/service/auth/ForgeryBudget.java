@@ -4,8 +4,8 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.server.service.admission.Pacer;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.wire.v1.Reason;
 
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -45,7 +45,7 @@ final class ForgeryBudget {
         }
         if (networks.pauseNanos(network, MILLISECONDS.toNanos(clock.millis())) + COST_NANOS > 0) {
             throw RequestFailure.rejected(
-                    FailureCategory.OVERLOADED, "too many invalid tokens from this network");
+                    Reason.OVERLOADED, "too many invalid tokens from this network");
         }
         return true;
     }

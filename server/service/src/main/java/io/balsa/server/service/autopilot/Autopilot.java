@@ -17,12 +17,12 @@ import io.balsa.server.service.health.HealthMonitor;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.ClusterChange.Conditional;
 import io.balsa.server.service.membership.ClusterChange.Remove;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.wire.v1.ClusterHealth.Member.State;
+import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -198,7 +198,7 @@ public final class Autopilot {
             if (member.health.nanosIn(id, State.UNREACHABLE) < nanosMin) {
                 return failedFuture(
                         RequestFailure.rejected(
-                                FailureCategory.CHANGE_REJECTED,
+                                Reason.CHANGE_REJECTED,
                                 "%s is running or has only just stopped, and %s"
                                         .formatted(
                                                 describe(id, decidedOn),

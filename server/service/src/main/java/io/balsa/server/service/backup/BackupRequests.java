@@ -15,6 +15,7 @@ import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.wire.v1.Reason;
 
 import java.io.IOException;
 import java.util.NavigableMap;
@@ -53,19 +54,6 @@ public final class BackupRequests {
         void fail(Throwable failure);
     }
 
-    /// Another download is in progress.
-    public static final class BusyException extends Exception {
-        private static final long serialVersionUID = 1;
-
-        BusyException() {
-            super(
-                    "this member is already sending a snapshot: retry later, or use another member",
-                    null,
-                    false,
-                    false);
-        }
-    }
-
     /// The checksum of the key-values up to `revision`, which members can compare.
     ///
     /// @param storeRevision the latest revision
@@ -80,7 +68,11 @@ public final class BackupRequests {
         return Request.of(
                         call -> {
                             if (!isDownloading.compareAndSet(false, true)) {
-                                throw new BusyException();
+                                throw RequestFailure.rejected(
+                                        Reason.OVERLOADED,
+                                        "this member is already sending a snapshot:"
+                                                + " retry"
+                                                + " later, or use another member");
                             }
                             return start(call, download);
                         })

@@ -7,9 +7,9 @@ import io.balsa.server.service.auth.Login;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.ServiceRuntime;
+import io.balsa.wire.v1.Reason;
 
 import java.time.Duration;
 import java.util.Map;
@@ -65,7 +65,7 @@ public final class DebugRequests {
             Call call, String name, String password, Duration profile) throws RequestFailure {
         var users = login.store().auth();
         if (!users.isEnabled()) {
-            throw RequestFailure.rejected(FailureCategory.CONFLICT, "authentication is disabled");
+            throw RequestFailure.rejected(Reason.CONFLICT, "authentication is disabled");
         }
         var user = users.users().get(name);
         var hash = user == null ? "" : user.passwordHash();
@@ -86,7 +86,7 @@ public final class DebugRequests {
         if (!isBusy.compareAndSet(false, true)) {
             return CompletableFuture.failedFuture(
                     RequestFailure.rejected(
-                            FailureCategory.OVERLOADED,
+                            Reason.OVERLOADED,
                             "this member is already collecting diagnostics: retry later"));
         }
         Runnable period = profile.isZero() ? null : () -> await(call, profile);

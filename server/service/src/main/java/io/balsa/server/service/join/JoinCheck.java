@@ -5,9 +5,9 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.server.service.autopilot.Autopilot;
 import io.balsa.server.service.autopilot.Autopilot.Obstacle;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.wire.v1.JoinRequest;
+import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 
@@ -118,7 +118,7 @@ record JoinCheck(
                         "member %s at %s is already named \"%s\": remove it, or choose another name"
                                 .formatted(id, address, nameOf(id)))
                 : RequestFailure.rejected(
-                        FailureCategory.CHANGE_REJECTED,
+                        Reason.CHANGE_REJECTED,
                         "the members %s have not caught up yet: start or remove them first"
                                 .formatted(membership.promotable()));
     }

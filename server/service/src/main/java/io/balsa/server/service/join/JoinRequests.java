@@ -14,13 +14,13 @@ import io.balsa.server.service.autopilot.Autopilot;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.ClusterChange.AddNewMember;
 import io.balsa.server.service.membership.ClusterChange.Conditional;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinResponse;
+import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -100,8 +100,7 @@ public final class JoinRequests {
     /// @param caller its certificate and address, for the audit log
     public CompletableFuture<JoinResponse> serve(JoinRequest request, String caller) {
         if (!capacity.tryAcquire()) {
-            var busy =
-                    RequestFailure.rejected(FailureCategory.OVERLOADED, "too many join requests");
+            var busy = RequestFailure.rejected(Reason.OVERLOADED, "too many join requests");
             return completedFuture(error(busy));
         }
         CompletableFuture<JoinResponse> response =
@@ -212,7 +211,7 @@ public final class JoinRequests {
     }
 
     private static RequestFailure retryable(String why) {
-        return RequestFailure.rejected(FailureCategory.CHANGE_REJECTED, why);
+        return RequestFailure.rejected(Reason.CHANGE_REJECTED, why);
     }
 
     private RequestFailure denied() {
@@ -223,7 +222,7 @@ public final class JoinRequests {
                                 + " cluster, the same token is sufficient"
                         : ". The cluster runs with 'balsa etcd' or admin.self_join = false";
         return RequestFailure.rejected(
-                FailureCategory.PERMISSION_DENIED,
+                Reason.PERMISSION_DENIED,
                 "this member may not add itself to the cluster. Let an administrator add its peer"
                         + " URL with 'etcdctl member add', and start it again"
                         + alternative);
@@ -248,8 +247,8 @@ public final class JoinRequests {
         var cause = FailureCauses.of(failure);
         var isFinal =
                 cause instanceof RequestFailure known
-                        && (known.category() == FailureCategory.INVALID
-                                || known.category() == FailureCategory.PERMISSION_DENIED);
+                        && (known.reason() == Reason.INVALID
+                                || known.reason() == Reason.PERMISSION_DENIED);
         return JoinResponse.newBuilder()
                 .setError(String.valueOf(cause.getMessage()))
                 .setIsRetryable(!isFinal)

@@ -3,8 +3,8 @@ package io.balsa.server.service.lease;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.server.service.memory.FairShare;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.wire.v1.Reason;
 
 import java.util.HashSet;
 import java.util.Map;
@@ -39,7 +39,7 @@ final class LeaseQuota {
         var granted = byUser.get(user);
         if (granted != null && !granted.hasCapacity(leases, leasesMax)) {
             throw RequestFailure.rejected(
-                    FailureCategory.OVERLOADED,
+                    Reason.OVERLOADED,
                     "too many leases: this user has its share of the %d that fit the heap:"
                                     .formatted(leasesMax)
                             + " revoke some, or raise the heap");

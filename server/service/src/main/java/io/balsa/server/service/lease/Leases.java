@@ -24,13 +24,13 @@ import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
 import io.balsa.server.service.request.CallerContext;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.StoreResult;
+import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 
@@ -189,7 +189,7 @@ public final class Leases {
                 .exceptionallyComposeAsync(
                         failure ->
                                 FailureCauses.of(failure) instanceof RequestFailure known
-                                                && known.category() == FailureCategory.OVERLOADED
+                                                && known.reason() == Reason.OVERLOADED
                                                 && attempts > 1
                                         ? nextStep(caller, id, attempts - 1)
                                         : failedFuture(failure),

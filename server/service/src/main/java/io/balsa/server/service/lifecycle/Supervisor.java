@@ -33,13 +33,13 @@ import io.balsa.server.service.lifecycle.Holdings.Stopped;
 import io.balsa.server.service.lifecycle.Intent.Discovery;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.membership.Address;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinRequest.Action;
 import io.balsa.wire.v1.JoinResponse;
+import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -577,7 +577,7 @@ public final class Supervisor {
 
         private RequestFailure wouldFoundAgain() {
             return RequestFailure.rejected(
-                    FailureCategory.CHANGE_REJECTED,
+                    Reason.CHANGE_REJECTED,
                     ("%s at %s would found a second cluster if it lost its disk. Restart it with"
                                     + " --join that lists the other machines, %s")
                             .formatted(

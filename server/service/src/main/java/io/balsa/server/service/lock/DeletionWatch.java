@@ -2,7 +2,6 @@ package io.balsa.server.service.lock;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.watch.EventBatch;
 import io.balsa.server.service.watch.WatchClient;
@@ -11,6 +10,7 @@ import io.balsa.server.service.watch.WatchOptions;
 import io.balsa.server.service.watch.WatchOptions.Filter;
 import io.balsa.server.service.watch.WatchStream;
 import io.balsa.server.service.watch.Watcher;
+import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +84,7 @@ final class DeletionWatch implements WatchClient {
     @Override
     public void onRejected(String reason, long revision) {
         if (end()) {
-            attempt.fail(RequestFailure.rejected(FailureCategory.OVERLOADED, reason));
+            attempt.fail(RequestFailure.rejected(Reason.OVERLOADED, reason));
         }
     }
 

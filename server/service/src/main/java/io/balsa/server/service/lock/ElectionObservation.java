@@ -4,7 +4,6 @@ import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.server.service.lock.ClientElections.Leader;
 import io.balsa.server.service.pipeline.Call;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.store.StoreResult;
@@ -14,6 +13,7 @@ import io.balsa.server.service.watch.WatchOptions;
 import io.balsa.server.service.watch.WatchOptions.Filter;
 import io.balsa.server.service.watch.WatchStream;
 import io.balsa.server.service.watch.Watcher;
+import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 
@@ -160,7 +160,7 @@ public final class ElectionObservation implements WatchClient {
 
     @Override
     public void onRejected(String reason, long revision) {
-        end(RequestFailure.rejected(FailureCategory.OVERLOADED, reason));
+        end(RequestFailure.rejected(Reason.OVERLOADED, reason));
     }
 
     @Override
@@ -170,7 +170,7 @@ public final class ElectionObservation implements WatchClient {
 
     @Override
     public void onStopped() {
-        end(RequestFailure.rejected(FailureCategory.STOPPED, "this member is shutting down"));
+        end(RequestFailure.rejected(Reason.STOPPED, "this member is shutting down"));
     }
 
     @Override

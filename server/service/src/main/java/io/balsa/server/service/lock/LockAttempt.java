@@ -22,10 +22,10 @@ import io.balsa.kv.store.model.RangeQuery.SortBy;
 import io.balsa.kv.store.model.RangeQuery.Span;
 import io.balsa.raft.Consistency;
 import io.balsa.server.service.pipeline.Call;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.store.StoreResult;
+import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 
@@ -107,7 +107,7 @@ public final class LockAttempt {
         } else if (queue.size() > NAME_BYTES_MAX + 1) {
             fail(
                     RequestFailure.rejected(
-                            FailureCategory.INVALID,
+                            Reason.INVALID,
                             "a lock or election name may have at most %d bytes"
                                     .formatted(NAME_BYTES_MAX)));
             return;
@@ -253,7 +253,7 @@ public final class LockAttempt {
 
     private static RequestFailure overloaded() {
         return RequestFailure.rejected(
-                FailureCategory.OVERLOADED,
+                Reason.OVERLOADED,
                 "too many waiting clients or open streams on this member: try another member");
     }
 
@@ -263,7 +263,7 @@ public final class LockAttempt {
     }
 
     void onNoLeader() {
-        fail(RequestFailure.rejected(FailureCategory.NO_LEADER, "this member has lost its leader"));
+        fail(RequestFailure.rejected(Reason.NO_LEADER, "this member has lost its leader"));
     }
 
     /// The member is shutting down. The client keeps its place in the queue, and can retry on
@@ -272,7 +272,7 @@ public final class LockAttempt {
         synchronized (this) {
             isDeletedOnLeave = false;
         }
-        fail(RequestFailure.rejected(FailureCategory.STOPPED, "this member is shutting down"));
+        fail(RequestFailure.rejected(Reason.STOPPED, "this member is shutting down"));
     }
 
     void fail(Throwable reason) {

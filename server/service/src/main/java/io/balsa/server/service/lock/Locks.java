@@ -15,7 +15,6 @@ import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.PermissionCheck;
@@ -24,6 +23,7 @@ import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.StoreResult;
 import io.balsa.server.service.watch.WatchHub;
+import io.balsa.wire.v1.Reason;
 
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -151,7 +151,7 @@ public final class Locks {
         return call.run(requests.read(query, consistency))
                 .exceptionallyCompose(failure ->
                         FailureCauses.of(failure) instanceof RequestFailure known
-                                        && known.category() == FailureCategory.OVERLOADED
+                                        && known.reason() == Reason.OVERLOADED
                                 ? later(() -> readWithRetry(call, query, consistency))
                                 : CompletableFuture.failedFuture(failure));
     }
@@ -165,7 +165,7 @@ public final class Locks {
     private boolean isTransient(Throwable failure) {
         return NotAMember.rejectionReason(store.state()) == null
                 && FailureCauses.of(failure) instanceof RequestFailure known
-                && switch (known.category()) {
+                && switch (known.reason()) {
                     case NO_LEADER, LEADER_CHANGED, LEADER_LOST, OVERLOADED, DISK_FULL, TIMED_OUT ->
                             true;
                     default -> false;

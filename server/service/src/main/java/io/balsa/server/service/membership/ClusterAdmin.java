@@ -18,12 +18,12 @@ import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.server.service.membership.ClusterChange.AddLearner;
 import io.balsa.server.service.membership.ClusterChange.Conditional;
 import io.balsa.server.service.membership.ClusterChange.Transfer;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.RequestDeadlines;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.request.RetryingRequest;
+import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 
@@ -112,7 +112,7 @@ public final class ClusterAdmin {
         var state = node.state();
         var rejection = state.leader() == null ? NotAMember.rejectionReason(state) : null;
         if (rejection != null) {
-            return failedFuture(RequestFailure.rejected(FailureCategory.NO_LEADER, rejection));
+            return failedFuture(RequestFailure.rejected(Reason.NO_LEADER, rejection));
         }
         if (requested.request() instanceof Transfer(var to)) {
             return transfer(to);

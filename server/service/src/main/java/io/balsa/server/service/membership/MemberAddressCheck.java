@@ -4,8 +4,8 @@ import io.balsa.raft.RaftException;
 import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.wire.v1.Reason;
 
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -52,7 +52,6 @@ final class MemberAddressCheck {
             problem = String.valueOf(broken.getMessage());
         }
         throw RequestFailure.rejected(
-                FailureCategory.INVALID,
-                "invalid address for member %s: %s".formatted(member, problem));
+                Reason.INVALID, "invalid address for member %s: %s".formatted(member, problem));
     }
 }

@@ -11,8 +11,8 @@ import io.balsa.server.service.membership.ClusterChange.Promote;
 import io.balsa.server.service.membership.ClusterChange.Remove;
 import io.balsa.server.service.membership.ClusterChange.ReplaceVoters;
 import io.balsa.server.service.membership.ClusterChange.Transfer;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.wire.v1.Reason;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +73,7 @@ final class MembershipChanges {
                 return new MembershipChange.Batch(List.of());
             }
             throw RequestFailure.rejected(
-                    FailureCategory.CHANGE_REJECTED,
+                    Reason.CHANGE_REJECTED,
                     "member %s is already a voter at %s; if its address is now %s, move it"
                             .formatted(member, known, learner.address()));
         }
@@ -103,7 +103,7 @@ final class MembershipChanges {
             var address = given.isEmpty() ? membership.addresses().getOrDefault(member, "") : given;
             if (address.isEmpty()) {
                 throw RequestFailure.rejected(
-                        FailureCategory.UNKNOWN_MEMBER,
+                        Reason.UNKNOWN_MEMBER,
                         ("the cluster has no member %s yet: add it as a learner, with its"
                                         + " address")
                                 .formatted(member));
@@ -128,7 +128,7 @@ final class MembershipChanges {
                 learners.add(member);
             } else if (!membership.retired().contains(member)) {
                 throw RequestFailure.rejected(
-                        FailureCategory.UNKNOWN_MEMBER, "the cluster has no member " + member);
+                        Reason.UNKNOWN_MEMBER, "the cluster has no member " + member);
             }
         }
         return new MembershipChange.Batch(

@@ -13,11 +13,11 @@ import io.balsa.server.service.memory.Classification;
 import io.balsa.server.service.memory.Classification.Reserve;
 import io.balsa.server.service.request.CallClassifier;
 import io.balsa.server.service.request.Credentials;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +65,7 @@ public record AccessControl(
         // A member that belongs to no cluster cannot enable authentication before its bootstrap.
         if (rootPassword.isPending() && !NotAMember.isBlank(store.state())) {
             return RequestFailure.rejected(
-                    FailureCategory.OVERLOADED, "authentication is being enabled: retry");
+                    Reason.OVERLOADED, "authentication is being enabled: retry");
         }
         var users = store.auth();
         return switch (endpoint.access()) {
@@ -92,7 +92,7 @@ public record AccessControl(
         }
         if (client.token() == Identity.Token.UNVERIFIED) {
             return RequestFailure.rejected(
-                    FailureCategory.OVERLOADED,
+                    Reason.OVERLOADED,
                     "too many invalid tokens from this network: retry in a second");
         }
         var authorization = Authorization.ignoringLeases(users);

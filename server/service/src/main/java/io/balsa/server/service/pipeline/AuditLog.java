@@ -5,10 +5,10 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.server.service.admission.Pacer;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.Scheduler;
+import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
@@ -120,8 +120,7 @@ final class AuditLog {
             if (known.outcome() != RequestFailure.Outcome.REJECTED) {
                 return "failed: " + known.getMessage();
             }
-            if (known.category() == FailureCategory.INVALID
-                    && RequestFailure.problem(known) == null) {
+            if (known.reason() == Reason.INVALID && RequestFailure.problem(known) == null) {
                 return "rejected: invalid request"; // The message may quote a value.
             }
         }

@@ -6,8 +6,8 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.ClusterChange;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.wire.v1.Reason;
 
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -63,6 +63,6 @@ public record MembershipRequests(
     }
 
     private static RequestFailure exists(String message) {
-        return RequestFailure.rejected(FailureCategory.ALREADY_BOOTSTRAPPED, message);
+        return RequestFailure.rejected(Reason.ALREADY_BOOTSTRAPPED, message);
     }
 }

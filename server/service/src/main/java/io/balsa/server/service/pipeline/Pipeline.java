@@ -13,11 +13,11 @@ import io.balsa.server.service.admission.FairQueue;
 import io.balsa.server.service.admission.WorkClass;
 import io.balsa.server.service.memory.Account;
 import io.balsa.server.service.memory.MemoryBudget;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 
@@ -250,7 +250,7 @@ public final class Pipeline {
 
     private RequestFailure tooManyFields() {
         return RequestFailure.dropped(
-                FailureCategory.OVERLOADED,
+                Reason.OVERLOADED,
                 runtime.memory().exceededBy("the decoded requests") + ": send less at once");
     }
 

@@ -3,6 +3,7 @@ package io.balsa.server.service.request;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.model.Role;
+import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 
@@ -47,8 +48,7 @@ public final class NotAMember {
     /// cluster.
     public static RequestFailure explain(
             RequestFailure failure, MembershipStatus membershipStatus) {
-        if (failure.category() != FailureCategory.NO_LEADER
-                && failure.category() != FailureCategory.TIMED_OUT) {
+        if (failure.reason() != Reason.NO_LEADER && failure.reason() != Reason.TIMED_OUT) {
             return failure;
         }
         return switch (membershipStatus) {

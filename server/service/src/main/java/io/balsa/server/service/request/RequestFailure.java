@@ -7,6 +7,7 @@ import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.MemberId;
+import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,11 +18,11 @@ import java.util.Locale;
 public final class RequestFailure extends Exception {
     private static final long serialVersionUID = 1;
 
-    private final FailureCategory category;
+    private final Reason reason;
     private final Outcome outcome;
 
     /// The [Problem] or [ChangeRejection] behind it, if there is one.
-    private final transient @Nullable Object reason;
+    private final transient @Nullable Object origin;
 
     /// Whether a failed request took effect.
     public enum Outcome {
@@ -33,42 +34,41 @@ public final class RequestFailure extends Exception {
         UNKNOWN
     }
 
-    RequestFailure(FailureCategory category, String message, Outcome outcome) {
-        this(category, message, outcome, null);
+    RequestFailure(Reason reason, String message, Outcome outcome) {
+        this(reason, message, outcome, null);
     }
 
     private RequestFailure(
-            FailureCategory category, String message, Outcome outcome, @Nullable Object reason) {
+            Reason reason, String message, Outcome outcome, @Nullable Object origin) {
         super(message, null, false, false);
-        this.category = category;
-        this.outcome = outcome;
         this.reason = reason;
+        this.outcome = outcome;
+        this.origin = origin;
     }
 
     /// The failure of an invalid request.
     public static RequestFailure invalid(String message) {
-        return rejected(FailureCategory.INVALID, message);
+        return rejected(Reason.INVALID, message);
     }
 
     /// The failure of a request that is rejected for a reason outside the store.
-    public static RequestFailure rejected(FailureCategory category, String message) {
-        return new RequestFailure(category, message, Outcome.REJECTED);
+    public static RequestFailure rejected(Reason reason, String message) {
+        return new RequestFailure(reason, message, Outcome.REJECTED);
     }
 
     /// The failure of a request that was dropped before it could take effect.
-    public static RequestFailure dropped(FailureCategory category, String message) {
-        return new RequestFailure(category, message, Outcome.NOT_APPLIED);
+    public static RequestFailure dropped(Reason reason, String message) {
+        return new RequestFailure(reason, message, Outcome.NOT_APPLIED);
     }
 
     /// The failure of a request whose client no longer waits for it.
     public static RequestFailure cancelled() {
-        return dropped(FailureCategory.TIMED_OUT, "the client has cancelled the request");
+        return dropped(Reason.TIMED_OUT, "the client has cancelled the request");
     }
 
     /// The failure of a request that the store rejects.
     public static RequestFailure of(Problem problem) {
-        return new RequestFailure(
-                FailureCategory.of(problem), problem.message(), Outcome.REJECTED, problem);
+        return new RequestFailure(problem.reason(), problem.message(), Outcome.REJECTED, problem);
     }
 
     /// Like [#of(Problem)], for the result of a command.
@@ -80,7 +80,7 @@ public final class RequestFailure extends Exception {
         var message =
                 "the request was applied at revision %d, but %s"
                         .formatted(rejected.revision(), problem.message());
-        return new RequestFailure(FailureCategory.of(problem), message, Outcome.UNKNOWN, problem);
+        return new RequestFailure(problem.reason(), message, Outcome.UNKNOWN, problem);
     }
 
     /// The failure of a request that needs a value from a damaged block.
@@ -88,11 +88,10 @@ public final class RequestFailure extends Exception {
         if (failure.isLost()) {
             var problem = Problem.VALUE_LOST;
             var message = "%s (%s)".formatted(problem.message(), failure.getMessage());
-            return new RequestFailure(
-                    FailureCategory.of(problem), message, Outcome.REJECTED, problem);
+            return new RequestFailure(problem.reason(), message, Outcome.REJECTED, problem);
         }
         return dropped(
-                FailureCategory.VALUE_UNAVAILABLE,
+                Reason.VALUE_UNAVAILABLE,
                 ("this member cannot read a value (%s): retry, on another member if there is one."
                                 + " If that keeps failing, 'balsa status' names the remedy")
                         .formatted(failure.getMessage()));
@@ -102,51 +101,53 @@ public final class RequestFailure extends Exception {
     public static RequestFailure tooLarge(Problem problem, SizeViolation sizeViolation) {
         var part = sizeViolation.part().name().toLowerCase(Locale.ROOT);
         var message =
-                "%s: %s %d bytes, limits.%s_bytes_max is %d"
+                "%s: %s %d bytes, %s is %d"
                         .formatted(
                                 problem.message(),
                                 sizeViolation.part() == SizeViolation.Part.REQUEST
                                         ? "it has"
                                         : "a %s has".formatted(part),
                                 sizeViolation.bytes(),
-                                part,
+                                sizeViolation.part() == SizeViolation.Part.REQUEST
+                                        ? "limits.request_bytes_max"
+                                        : "the limit",
                                 sizeViolation.bytesMax());
-        return new RequestFailure(FailureCategory.TOO_LARGE, message, Outcome.NOT_APPLIED);
+        return new RequestFailure(Reason.TOO_LARGE, message, Outcome.NOT_APPLIED);
     }
 
     /// The failure of a read or a write.
     public static RequestFailure of(RaftException failure) {
-        var category =
+        var reason =
                 switch (failure) {
                     case RaftException.NoLeader _, RaftException.ChangeRejected _ ->
-                            FailureCategory.NO_LEADER;
+                            Reason.NO_LEADER;
                     case RaftException.Superseded _, RaftException.TermMismatch _ ->
-                            FailureCategory.LEADER_CHANGED;
-                    case RaftException.Overloaded _ -> FailureCategory.OVERLOADED;
-                    case RaftException.DiskFull _ -> FailureCategory.DISK_FULL;
-                    case RaftException.TooLarge _ -> FailureCategory.TOO_LARGE;
+                            Reason.LEADER_CHANGED;
+                    case RaftException.Overloaded _ -> Reason.OVERLOADED;
+                    case RaftException.DiskFull _ -> Reason.DISK_FULL;
+                    case RaftException.TooLarge _ -> Reason.TOO_LARGE;
                     case RaftException.OutcomeUnknown _, RaftException.SessionExpired _ ->
-                            FailureCategory.LEADER_LOST;
-                    case RaftException.TimedOut _ -> FailureCategory.TIMED_OUT;
-                    case RaftException.Stopped _ -> FailureCategory.STOPPED;
+                            Reason.LEADER_LOST;
+                    case RaftException.TimedOut _ -> Reason.TIMED_OUT;
+                    case RaftException.Stopped _ -> Reason.STOPPED;
                 };
         return new RequestFailure(
-                category,
+                reason,
                 String.valueOf(failure.getMessage()),
                 failure.mayHaveBeenApplied() ? Outcome.UNKNOWN : Outcome.NOT_APPLIED);
     }
 
     /// The failure of a membership change or leadership transfer.
     public static RequestFailure ofChange(RaftException failure) {
-        var category =
+        var reason =
                 switch (failure) {
-                    case RaftException.ChangeRejected rejected -> category(rejected.reason());
-                    case RaftException.TooLarge _ -> FailureCategory.INVALID;
-                    case RaftException.OutcomeUnknown _ -> FailureCategory.TIMED_OUT;
-                    default -> of(failure).category;
+                    case RaftException.ChangeRejected rejected -> reason(rejected.reason());
+                    case RaftException.TooLarge _ -> Reason.INVALID;
+                    case RaftException.OutcomeUnknown _ -> Reason.TIMED_OUT;
+                    default -> of(failure).reason;
                 };
         return new RequestFailure(
-                category,
+                reason,
                 String.valueOf(failure.getMessage()),
                 failure.mayHaveBeenApplied() ? Outcome.UNKNOWN : Outcome.REJECTED,
                 failure instanceof RaftException.ChangeRejected rejected
@@ -154,16 +155,16 @@ public final class RequestFailure extends Exception {
                         : null);
     }
 
-    private static FailureCategory category(ChangeRejection rejection) {
+    private static Reason reason(ChangeRejection rejection) {
         return switch (rejection) {
             case ChangeRejection.NotLeader(var leader) ->
-                    leader == null ? FailureCategory.NO_LEADER : FailureCategory.NOT_LEADER;
-            case ChangeRejection.NotReady _ -> FailureCategory.NO_LEADER;
-            case ChangeRejection.LeadershipLost _ -> FailureCategory.LEADER_CHANGED;
-            case ChangeRejection.TooManyNoOpChanges _ -> FailureCategory.OVERLOADED;
-            case ChangeRejection.GroupExists _ -> FailureCategory.ALREADY_BOOTSTRAPPED;
-            case ChangeRejection.NotAnInitialVoter _ -> FailureCategory.INVALID;
-            case ChangeRejection.UnknownMember _ -> FailureCategory.UNKNOWN_MEMBER;
+                    leader == null ? Reason.NO_LEADER : Reason.NOT_LEADER;
+            case ChangeRejection.NotReady _ -> Reason.NO_LEADER;
+            case ChangeRejection.LeadershipLost _ -> Reason.LEADER_CHANGED;
+            case ChangeRejection.TooManyNoOpChanges _ -> Reason.OVERLOADED;
+            case ChangeRejection.GroupExists _ -> Reason.ALREADY_BOOTSTRAPPED;
+            case ChangeRejection.NotAnInitialVoter _ -> Reason.INVALID;
+            case ChangeRejection.UnknownMember _ -> Reason.UNKNOWN_MEMBER;
             case ChangeRejection.InProgress _,
                     ChangeRejection.MembershipMismatch _,
                     ChangeRejection.EmptyMembership _,
@@ -176,8 +177,8 @@ public final class RequestFailure extends Exception {
                     ChangeRejection.TooFarBehind _,
                     ChangeRejection.NoQuorumToElect _,
                     ChangeRejection.Transferring _ ->
-                    FailureCategory.CHANGE_REJECTED;
-            case ChangeRejection.TransferTimedOut _ -> FailureCategory.TIMED_OUT;
+                    Reason.CHANGE_REJECTED;
+            case ChangeRejection.TransferTimedOut _ -> Reason.TIMED_OUT;
         };
     }
 
@@ -185,8 +186,7 @@ public final class RequestFailure extends Exception {
     RequestFailure withPriorAttempt(boolean mayHaveBeenApplied) {
         return !mayHaveBeenApplied || mayHaveBeenApplied()
                 ? this
-                : new RequestFailure(
-                        category, String.valueOf(getMessage()), Outcome.UNKNOWN, reason);
+                : new RequestFailure(reason, String.valueOf(getMessage()), Outcome.UNKNOWN, origin);
     }
 
     /// Gives `failure` an unknown outcome, because the write was or may have been applied.
@@ -198,11 +198,11 @@ public final class RequestFailure extends Exception {
 
     /// The same failure with another message.
     RequestFailure withMessage(String message) {
-        return new RequestFailure(category, message, outcome, reason);
+        return new RequestFailure(reason, message, outcome, origin);
     }
 
-    public FailureCategory category() {
-        return category;
+    public Reason reason() {
+        return reason;
     }
 
     public Outcome outcome() {
@@ -217,18 +217,18 @@ public final class RequestFailure extends Exception {
 
     /// The leader, if this member knows it and the request needs it.
     public @Nullable MemberId leader() {
-        return reason instanceof ChangeRejection.NotLeader(var leader) ? leader : null;
+        return origin instanceof ChangeRejection.NotLeader(var leader) ? leader : null;
     }
 
     /// Why the cluster change was rejected; null if the request failed for another reason.
     public @Nullable ChangeRejection rejection() {
-        return reason instanceof ChangeRejection rejection ? rejection : null;
+        return origin instanceof ChangeRejection rejection ? rejection : null;
     }
 
     /// Why the store rejected the request; null if `failure` has another cause.
     public static @Nullable Problem problem(Throwable failure) {
         return FailureCauses.of(failure) instanceof RequestFailure known
-                        && known.reason instanceof Problem problem
+                        && known.origin instanceof Problem problem
                 ? problem
                 : null;
     }

@@ -4,6 +4,7 @@ import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.model.ChangeRejection;
 import io.balsa.server.service.request.RequestFailure.Outcome;
+import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 
@@ -170,8 +171,8 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
 
     private static boolean isBeforeSession(Throwable failure) {
         return failure instanceof RequestFailure known
-                && switch (known.category()) {
-                    case SESSION_LOST, UNAUTHENTICATED, PERMISSION_DENIED -> true;
+                && switch (known.reason()) {
+                    case SESSION_LOST, UNAUTHENTICATED, LOGIN_EXPIRED, PERMISSION_DENIED -> true;
                     default -> false;
                 };
     }
@@ -202,7 +203,7 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     }
 
     private boolean isRetryable(RequestFailure failure) {
-        return switch (failure.category()) {
+        return switch (failure.reason()) {
             case NO_LEADER, LEADER_CHANGED -> !failure.mayHaveBeenApplied();
             case LEADER_LOST -> kind != Kind.WRITE;
             default -> false;
@@ -259,7 +260,7 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
 
     private RequestFailure timeout() {
         return new RequestFailure(
-                FailureCategory.TIMED_OUT,
+                Reason.TIMED_OUT,
                 "request timed out waiting for a quorum",
                 kind == Kind.READ ? Outcome.NOT_APPLIED : Outcome.UNKNOWN);
     }

@@ -5,8 +5,8 @@ import io.balsa.kv.store.command.Command.RaiseVersion;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.MemberId;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.wire.v1.Reason;
 
 import java.util.List;
 import java.util.OptionalInt;
@@ -61,7 +61,7 @@ public record ClusterVersion(Cluster cluster, Function<MemberId, OptionalInt> ve
                 ? cluster.propose(new RaiseVersion(version))
                 : CompletableFuture.failedFuture(
                         RequestFailure.rejected(
-                                FailureCategory.CHANGE_REJECTED,
+                                Reason.CHANGE_REJECTED,
                                 ("these members are unreachable or too old for this command: %s."
                                                 + " Upgrade and start them first")
                                         .formatted(outdated)));

@@ -35,13 +35,13 @@ import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.Node;
 import io.balsa.server.service.request.CallerContext;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestDeadlines;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.request.RetryingRequest;
 import io.balsa.server.service.request.RetryingRequest.Kind;
+import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 
@@ -454,7 +454,7 @@ public final class ReplicatedStore {
                     if (needsBump) {
                         throw new CompletionException(
                                 RequestFailure.rejected(
-                                        FailureCategory.NO_LEADER,
+                                        Reason.NO_LEADER,
                                         "the restored cluster has not chosen its"
                                                 + " first revision yet"));
                     }
@@ -587,7 +587,7 @@ public final class ReplicatedStore {
         var rejection = NotAMember.rejectionReason(node.state());
         return rejection == null
                 ? attempt.get()
-                : failedFuture(RequestFailure.dropped(FailureCategory.NO_LEADER, rejection));
+                : failedFuture(RequestFailure.dropped(Reason.NO_LEADER, rejection));
     }
 
     private static void complete(

@@ -14,6 +14,7 @@ import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.model.Role;
 import io.balsa.server.service.request.RequestFailure.Outcome;
+import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -29,9 +30,9 @@ class NotAMemberTest {
             new LogState(EntryId.NONE, EntryId.NONE, 0, 0, 0, EntryId.NONE);
 
     private final RequestFailure noLeader =
-            new RequestFailure(FailureCategory.NO_LEADER, "none", Outcome.NOT_APPLIED);
+            new RequestFailure(Reason.NO_LEADER, "none", Outcome.NOT_APPLIED);
     private final RequestFailure timedOut =
-            new RequestFailure(FailureCategory.TIMED_OUT, "late", Outcome.UNKNOWN);
+            new RequestFailure(Reason.TIMED_OUT, "late", Outcome.UNKNOWN);
 
     @Test
     void aNonMemberExplainsHowToJoinACluster() {
@@ -44,7 +45,7 @@ class NotAMemberTest {
         var explained = NotAMember.explain(timedOut, MembershipStatus.REMOVED);
 
         assertThat(explained).hasMessageContaining("was removed from its cluster: use another");
-        assertThat(explained.category()).isEqualTo(FailureCategory.TIMED_OUT);
+        assertThat(explained.reason()).isEqualTo(Reason.TIMED_OUT);
         assertThat(explained.mayHaveBeenApplied()).isTrue();
     }
 
@@ -58,7 +59,7 @@ class NotAMemberTest {
     @EnumSource(
             names = {"NO_LEADER", "TIMED_OUT"},
             mode = EnumSource.Mode.EXCLUDE)
-    void otherFailuresHaveOtherReasons(FailureCategory category) {
+    void otherFailuresHaveOtherReasons(Reason category) {
         var failure = new RequestFailure(category, "so", Outcome.NOT_APPLIED);
 
         assertThat(NotAMember.explain(failure, MembershipStatus.NOT_A_MEMBER)).isSameAs(failure);

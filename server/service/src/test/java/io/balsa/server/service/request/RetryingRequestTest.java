@@ -12,6 +12,7 @@ import io.balsa.raft.model.EntryId;
 import io.balsa.server.service.request.RequestFailure.Outcome;
 import io.balsa.server.service.request.RetryingRequest.Kind;
 import io.balsa.server.service.runtime.TestRuntime;
+import io.balsa.wire.v1.Reason;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -58,7 +59,7 @@ class RetryingRequestTest {
     void neverRetriesAWriteThatMayHaveBeenApplied() {
         var failure = failure(request(Kind.WRITE, noLeader, unknown));
 
-        assertThat(failure.category()).isEqualTo(FailureCategory.LEADER_LOST);
+        assertThat(failure.reason()).isEqualTo(Reason.LEADER_LOST);
         assertThat(failure.mayHaveBeenApplied()).isTrue();
     }
 
@@ -72,7 +73,7 @@ class RetryingRequestTest {
     void remembersThatAnEarlierAttemptMayHaveBeenApplied() {
         var failure = failure(request(Kind.DEDUPLICATED_WRITE, unknown, overloaded));
 
-        assertThat(failure.category()).isEqualTo(FailureCategory.OVERLOADED);
+        assertThat(failure.reason()).isEqualTo(Reason.OVERLOADED);
         assertThat(failure.mayHaveBeenApplied()).isTrue();
     }
 
@@ -96,15 +97,14 @@ class RetryingRequestTest {
     void doesNotRetryWhenOverloaded() {
         var failure = failure(request(Kind.READ, overloaded));
 
-        assertThat(failure.category()).isEqualTo(FailureCategory.OVERLOADED);
+        assertThat(failure.reason()).isEqualTo(Reason.OVERLOADED);
         assertThat(failure.mayHaveBeenApplied()).isFalse();
     }
 
     /// The member itself reports this: it knows that no cluster would respond.
     @Test
     void failsImmediatelyOnAPermanentError() {
-        var rejection =
-                new RequestFailure(FailureCategory.NO_LEADER, "outside", Outcome.NOT_APPLIED);
+        var rejection = new RequestFailure(Reason.NO_LEADER, "outside", Outcome.NOT_APPLIED);
 
         var failure = failure(start(Kind.READ, () -> CompletableFuture.failedFuture(rejection)));
 
@@ -113,8 +113,7 @@ class RetryingRequestTest {
 
     @Test
     void keepsAnUnknownOutcomeAfterAPermanentError() {
-        var rejection =
-                new RequestFailure(FailureCategory.NO_LEADER, "outside", Outcome.NOT_APPLIED);
+        var rejection = new RequestFailure(Reason.NO_LEADER, "outside", Outcome.NOT_APPLIED);
         Queue<Exception> left = new ArrayDeque<>(List.of(unknown, rejection));
 
         var failure =
@@ -123,7 +122,7 @@ class RetryingRequestTest {
                                 Kind.DEDUPLICATED_WRITE,
                                 () -> CompletableFuture.failedFuture(left.remove())));
 
-        assertThat(failure.category()).isEqualTo(FailureCategory.NO_LEADER);
+        assertThat(failure.reason()).isEqualTo(Reason.NO_LEADER);
         assertThat(failure.mayHaveBeenApplied()).isTrue();
     }
 
@@ -131,7 +130,7 @@ class RetryingRequestTest {
     void timesOutWithTheLastFailure() {
         var failure = failure(startBriefly(Kind.WRITE, () -> failed(noLeader)));
 
-        assertThat(failure.category()).isEqualTo(FailureCategory.NO_LEADER);
+        assertThat(failure.reason()).isEqualTo(Reason.NO_LEADER);
         assertThat(failure.mayHaveBeenApplied()).isFalse();
     }
 
@@ -155,7 +154,7 @@ class RetryingRequestTest {
 
         var failure = failure(self.join().start());
 
-        assertThat(failure.category()).isEqualTo(FailureCategory.NO_LEADER);
+        assertThat(failure.reason()).isEqualTo(Reason.NO_LEADER);
         assertThat(failure.mayHaveBeenApplied()).isFalse();
     }
 
@@ -176,7 +175,7 @@ class RetryingRequestTest {
     @Test
     void aWriteInFlightHasAnUnknownOutcome() {
         var write = failure(startBriefly(Kind.WRITE, CompletableFuture::new));
-        assertThat(write.category()).isEqualTo(FailureCategory.TIMED_OUT);
+        assertThat(write.reason()).isEqualTo(Reason.TIMED_OUT);
         assertThat(write.mayHaveBeenApplied()).isTrue();
 
         var read = failure(startBriefly(Kind.READ, CompletableFuture::new));
@@ -202,7 +201,7 @@ class RetryingRequestTest {
 
         var failure = failure(request(Kind.MEMBERSHIP_CHANGE, unwanted));
 
-        assertThat(failure.category()).isEqualTo(FailureCategory.CHANGE_REJECTED);
+        assertThat(failure.reason()).isEqualTo(Reason.CHANGE_REJECTED);
     }
 
     /// A learner may take long to catch up.
@@ -212,7 +211,7 @@ class RetryingRequestTest {
         var response = startBriefly(Kind.MEMBERSHIP_CHANGE, () -> late);
         var write = startBriefly(Kind.WRITE, CompletableFuture::new);
 
-        assertThat(failure(write).category()).isEqualTo(FailureCategory.TIMED_OUT);
+        assertThat(failure(write).reason()).isEqualTo(Reason.TIMED_OUT);
         assertThat(response).isNotDone();
         late.complete("done");
         assertThat(response.get(60, TimeUnit.SECONDS)).isEqualTo("done");

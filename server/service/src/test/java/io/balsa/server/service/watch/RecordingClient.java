@@ -73,7 +73,7 @@ final class RecordingClient implements WatchClient {
 
     @Override
     public void onFailed(RequestFailure failure) {
-        configured.add("failed: " + failure.category());
+        configured.add("failed: " + failure.reason());
     }
 
     @Override

@@ -15,7 +15,7 @@ import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RequestOp;
-import io.balsa.wire.v1.ErrorDetail;
+import io.balsa.wire.v1.Reason;
 
 import java.util.List;
 
@@ -161,7 +161,7 @@ public final class AlarmWorkload implements Workload {
                 outcome -> {
                     if (outcome instanceof KvClient.Failure(var detail)
                             && detail != null
-                            && detail.getReason() == ErrorDetail.Reason.REASON_STORE_FULL) {
+                            && detail.getReason().equals(Reason.STORE_FULL.name())) {
                         call.onStoreFull();
                     }
                     (outcome instanceof KvClient.Success ? onSuccess : onFailure).run();

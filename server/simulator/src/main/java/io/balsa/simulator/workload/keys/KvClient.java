@@ -10,12 +10,12 @@ import io.balsa.wire.etcd.RequestOp;
 import io.balsa.wire.etcd.ResponseOp;
 import io.balsa.wire.v1.ErrorDetail;
 import io.balsa.wire.v1.KVServiceGrpc;
+import io.balsa.wire.v1.Reason;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.grpc.protobuf.ProtoUtils;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,10 +26,6 @@ import java.util.function.Function;
 
 /// Sends a request in etcd's notation through any of the APIs that can express it, without retries.
 record KvClient(WorkloadContext context, SimulatedApiClient process) {
-    private static final Metadata.Key<ErrorDetail> DETAIL =
-            Metadata.Key.of(
-                    "balsa-error-bin",
-                    ProtoUtils.metadataMarshaller(ErrorDetail.getDefaultInstance()));
 
     /// How a call has ended.
     sealed interface Outcome {}
@@ -144,7 +140,7 @@ record KvClient(WorkloadContext context, SimulatedApiClient process) {
                             outcome.accept(
                                     status.isOk()
                                             ? convert.apply(responses)
-                                            : new Failure(trailers.get(DETAIL)));
+                                            : new Failure(trailers.get(Reason.TRAILER)));
                         }
                     },
                     client.context.asRoot());

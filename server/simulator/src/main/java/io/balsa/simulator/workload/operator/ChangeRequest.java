@@ -20,13 +20,13 @@ import io.balsa.wire.v1.EntryId;
 import io.balsa.wire.v1.ErrorDetail;
 import io.balsa.wire.v1.MemberAddress;
 import io.balsa.wire.v1.PromoteRequest;
+import io.balsa.wire.v1.Reason;
 import io.balsa.wire.v1.RemoveRequest;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.grpc.protobuf.ProtoUtils;
 
 import org.jspecify.annotations.Nullable;
 
@@ -42,10 +42,6 @@ record ChangeRequest<Q>(
         Q message,
         List<MembershipStep> promised,
         List<MembershipStep> following) {
-    private static final Metadata.Key<ErrorDetail> DETAIL =
-            Metadata.Key.of(
-                    "balsa-error-bin",
-                    ProtoUtils.metadataMarshaller(ErrorDetail.getDefaultInstance()));
 
     /// The cluster chooses the id, which is `id` as long as all lower ones are taken.
     static ChangeRequest<?> memberAdd(MemberId id, boolean isLearner) {
@@ -151,7 +147,7 @@ record ChangeRequest<Q>(
                 new ClientCall.Listener<>() {
                     @Override
                     public void onClose(Status status, Metadata trailers) {
-                        onEnd.accept(outcome(status, trailers.get(DETAIL)));
+                        onEnd.accept(outcome(status, trailers.get(Reason.TRAILER)));
                     }
                 },
                 headers);

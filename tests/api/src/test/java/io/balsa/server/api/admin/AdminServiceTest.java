@@ -17,6 +17,7 @@ import io.balsa.wire.v1.MemberAddress;
 import io.balsa.wire.v1.MemberStatus;
 import io.balsa.wire.v1.Membership;
 import io.balsa.wire.v1.PromoteRequest;
+import io.balsa.wire.v1.Reason;
 import io.balsa.wire.v1.RemoveRequest;
 import io.balsa.wire.v1.Role;
 import io.balsa.wire.v1.SnapshotRequest;
@@ -81,8 +82,7 @@ class AdminServiceTest {
         var failure = failure(() -> admin.remove(stale));
 
         assertThat(failure.getStatus().getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
-        assertThat(detail(failure).getReason())
-                .isEqualTo(ErrorDetail.Reason.REASON_CHANGE_REJECTED);
+        assertThat(detail(failure).getReason()).isEqualTo(Reason.CHANGE_REJECTED.name());
         assertThat(failure.getStatus().getDescription())
                 .contains("%d/%d".formatted(term(added.getEntry()), added.getEntry().getIndex()));
     }
@@ -212,7 +212,7 @@ class AdminServiceTest {
 
     private static ErrorDetail detail(StatusRuntimeException failure) {
         var trailers = Objects.requireNonNull(failure.getTrailers());
-        return Objects.requireNonNull(trailers.get(V1Errors.DETAIL));
+        return Objects.requireNonNull(trailers.get(Reason.TRAILER));
     }
 
     private static ChangeMembershipRequest voters(long... ids) {

@@ -16,6 +16,7 @@ import io.balsa.wire.v1.Get;
 import io.balsa.wire.v1.IdempotencyKey;
 import io.balsa.wire.v1.KVServiceGrpc;
 import io.balsa.wire.v1.Put;
+import io.balsa.wire.v1.Reason;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
@@ -74,7 +75,7 @@ class KvServiceTest {
                         .build();
         var failure = failure(servers.get(2), unknown);
         assertThat(failure.getStatus().getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
-        assertThat(detail(failure).getReason()).isEqualTo(ErrorDetail.Reason.REASON_SESSION_LOST);
+        assertThat(detail(failure).getReason()).isEqualTo(Reason.SESSION_LOST.name());
     }
 
     @Test
@@ -122,7 +123,7 @@ class KvServiceTest {
 
         assertThat(detail(unknown).getMayHaveHappened()).isTrue();
         assertThat(detail(rejected).getMayHaveHappened()).isFalse();
-        assertThat(detail(rejected).getReason()).isEqualTo(ErrorDetail.Reason.REASON_NO_LEADER);
+        assertThat(detail(rejected).getReason()).isEqualTo(Reason.NO_LEADER.name());
     }
 
     private void rejects(SimulatedServer server, ExecuteRequest request, String why) {
@@ -138,7 +139,7 @@ class KvServiceTest {
 
     private static ErrorDetail detail(StatusRuntimeException failure) {
         var trailers = Objects.requireNonNull(failure.getTrailers());
-        return Objects.requireNonNull(trailers.get(V1Errors.DETAIL));
+        return Objects.requireNonNull(trailers.get(Reason.TRAILER));
     }
 
     private ExecuteResponse execute(SimulatedServer server, ExecuteRequest request) {

@@ -11,7 +11,6 @@ import io.balsa.wire.etcd.LeaseGrpc;
 import io.balsa.wire.etcd.LeaseLeasesRequest;
 import io.balsa.wire.etcd.LeaseRevokeRequest;
 import io.balsa.wire.etcd.LeaseStatus;
-import io.balsa.wire.v1.ErrorDetail.Reason;
 import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.ExecuteResponse;
 import io.balsa.wire.v1.Get;
@@ -23,6 +22,7 @@ import io.balsa.wire.v1.LeaseServiceGrpc;
 import io.balsa.wire.v1.LeaseServiceGrpc.LeaseServiceBlockingStub;
 import io.balsa.wire.v1.LeaseStatusRequest;
 import io.balsa.wire.v1.Put;
+import io.balsa.wire.v1.Reason;
 import io.grpc.Status;
 
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -93,32 +93,29 @@ class LeaseServiceTest {
         var server = members.alone();
         var _ = grant(server, 100_000, 7);
 
-        rejects(() -> grant(server, 0, 0), Status.Code.INVALID_ARGUMENT, Reason.REASON_INVALID);
-        rejects(() -> grant(server, -1, 0), Status.Code.OUT_OF_RANGE, Reason.REASON_INVALID);
-        rejects(
-                () -> grant(server, 100_000, 7),
-                Status.Code.FAILED_PRECONDITION,
-                Reason.REASON_INVALID);
+        rejects(() -> grant(server, 0, 0), Status.Code.INVALID_ARGUMENT, Reason.INVALID);
+        rejects(() -> grant(server, -1, 0), Status.Code.OUT_OF_RANGE, Reason.OUT_OF_RANGE);
+        rejects(() -> grant(server, 100_000, 7), Status.Code.FAILED_PRECONDITION, Reason.CONFLICT);
         rejects(
                 () -> etcd(server).leaseRevoke(LeaseRevokeRequest.newBuilder().setID(8).build()),
                 Status.Code.NOT_FOUND,
-                Reason.REASON_NOT_FOUND);
+                Reason.NOT_FOUND);
         rejects(
                 () -> put(server, Put.newBuilder().setLease(8)),
-                Status.Code.FAILED_PRECONDITION,
-                Reason.REASON_NOT_FOUND);
+                Status.Code.NOT_FOUND,
+                Reason.NOT_FOUND);
         rejects(
                 () -> put(server, Put.newBuilder().setLease(7).setKeepLease(true)),
                 Status.Code.INVALID_ARGUMENT,
-                Reason.REASON_INVALID);
+                Reason.INVALID);
     }
 
     private static void rejects(ThrowingCallable request, Status.Code code, Reason reason) {
         var failure = catchThrowableOfType(Exception.class, request);
         assertThat(Status.fromThrowable(failure).getCode()).isEqualTo(code);
         var trailers = Objects.requireNonNull(Status.trailersFromThrowable(failure));
-        var detail = Objects.requireNonNull(trailers.get(V1Errors.DETAIL));
-        assertThat(detail.getReason()).isEqualTo(reason);
+        var detail = Objects.requireNonNull(trailers.get(Reason.TRAILER));
+        assertThat(detail.getReason()).isEqualTo(reason.name());
         assertThat(detail.getMayHaveHappened()).isFalse();
     }
 

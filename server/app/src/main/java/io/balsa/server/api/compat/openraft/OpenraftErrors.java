@@ -4,8 +4,8 @@ import io.balsa.raft.RaftState;
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.wire.v1.Reason;
 
 import java.util.Locale;
 import java.util.function.Supplier;
@@ -18,9 +18,9 @@ record OpenraftErrors(Supplier<RaftState> state) implements HttpApi.ErrorFormat 
         if (status == 400) {
             return HttpResponse.text(400, String.valueOf(failure.getMessage()));
         }
-        return switch (failure.category()) {
+        return switch (failure.reason()) {
             case NO_LEADER, NOT_LEADER -> forward(failure);
-            default -> named(reasonName(failure.category()), failure);
+            default -> named(reasonName(failure.reason()), failure);
         };
     }
 
@@ -46,9 +46,9 @@ record OpenraftErrors(Supplier<RaftState> state) implements HttpApi.ErrorFormat 
     }
 
     /// Turns `LEADER_LOST` into `LeaderLost`.
-    private static String reasonName(FailureCategory category) {
+    private static String reasonName(Reason reason) {
         var reasonName = new StringBuilder();
-        for (var part : category.name().split("_", -1)) {
+        for (var part : reason.name().split("_", -1)) {
             reasonName.append(part.charAt(0)).append(part.substring(1).toLowerCase(Locale.ROOT));
         }
         return reasonName.toString();
