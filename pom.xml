@@ -385,11 +385,6 @@
         <version>${micrometer.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.micrometer</groupId>
-        <artifactId>micrometer-registry-prometheus</artifactId>
-        <version>${micrometer.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
@@ -695,10 +690,6 @@
                 <shadedPattern>io.balsa.shaded.io.grpc.</shadedPattern>
               </relocation>
               <relocation>
-                <pattern>io.micrometer.</pattern>
-                <shadedPattern>io.balsa.shaded.io.micrometer.</shadedPattern>
-              </relocation>
-              <relocation>
                 <pattern>io.netty.</pattern>
                 <shadedPattern>io.balsa.shaded.io.netty.</shadedPattern>
               </relocation>
@@ -709,14 +700,6 @@
               <relocation>
                 <pattern>io.perfmark.</pattern>
                 <shadedPattern>io.balsa.shaded.io.perfmark.</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>io.prometheus.</pattern>
-                <shadedPattern>io.balsa.shaded.io.prometheus.</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>org.HdrHistogram.</pattern>
-                <shadedPattern>io.balsa.shaded.org.HdrHistogram.</shadedPattern>
               </relocation>
               <relocation>
                 <pattern>org.bouncycastle.</pattern>

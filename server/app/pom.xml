@@ -37,10 +37,6 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-micrometer</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.balsa</groupId>
       <artifactId>balsa-tls</artifactId>
     </dependency>
     <dependency>
@@ -82,14 +78,6 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-stub</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
     <dependency>
       <groupId>io.opentelemetry</groupId>

@@ -115,7 +115,6 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                                     "raft/log-rocksdb",
                                     "raft/transport-grpc",
                                     "raft/transport-http",
-                                    "raft/micrometer",
                                     "raft/tls",
                                     "server/store",
                                     "server/service",

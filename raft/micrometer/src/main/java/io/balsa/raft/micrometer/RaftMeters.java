@@ -3,33 +3,30 @@ package io.balsa.raft.micrometer;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.RaftNode;
-import io.balsa.raft.RaftState;
-import io.balsa.raft.RaftState.FollowerStatus;
-import io.balsa.raft.RaftState.SnapshotTransfer;
 import io.balsa.raft.Subscription;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.Node;
 import io.balsa.raft.node.metrics.EntryStage;
+import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.metrics.RaftCounter;
+import io.balsa.raft.node.metrics.RaftGauge;
 import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.FunctionTimer;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
-import io.micrometer.core.instrument.binder.BaseUnits;
+import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
-import org.jspecify.annotations.Nullable;
-
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.ToDoubleBiFunction;
-import java.util.function.ToDoubleFunction;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /// The Micrometer meters of one member. All are named `raft.…` and tagged with the member's id and
 /// your own tags. Reading them is very cheap.
@@ -37,35 +34,10 @@ import java.util.function.ToDoubleFunction;
 /// Binding enables [io.balsa.raft.node.RuntimeSwitches#stages]. Close this with the member, to
 /// unsubscribe from its state.
 public final class RaftMeters implements MeterBinder, AutoCloseable {
-    private static final List<FollowerValue> FOLLOWER_VALUES =
-            List.of(
-                    new FollowerValue(
-                            "raft.follower.counts",
-                            "1 if the follower counts toward the quorum, otherwise 0",
-                            null,
-                            (unused, follower) -> follower.progress().counts() ? 1 : 0),
-                    new FollowerValue(
-                            "raft.follower.lag",
-                            "Entries that the follower is behind",
-                            "entries",
-                            RaftMeters::lag),
-                    new FollowerValue(
-                            "raft.follower.in.flight",
-                            "Size of the entries in flight to the follower",
-                            BaseUnits.BYTES,
-                            (unused, follower) -> follower.progress().inFlightBytes()),
-                    new FollowerValue(
-                            "raft.follower.snapshot.arrived",
-                            "Bytes of the current snapshot transfer that the follower has"
-                                    + " received",
-                            BaseUnits.BYTES,
-                            (unused, follower) ->
-                                    ofSnapshot(follower, SnapshotTransfer::arrivedBytes)),
-                    new FollowerValue(
-                            "raft.follower.snapshot.size",
-                            "Size of the snapshot being sent to the follower",
-                            BaseUnits.BYTES,
-                            (unused, follower) -> ofSnapshot(follower, SnapshotTransfer::bytes)));
+    /// The buckets of a histogram end at powers of two of nanoseconds, from 16 µs to 17 s.
+    private static final int BUCKET_BITS_MIN = 14;
+
+    private static final int BUCKET_BITS_MAX = 34;
 
     private final Node<?> node;
     private final Tags tags;
@@ -80,7 +52,13 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
     @Override
     public void bindTo(MeterRegistry registry) {
         node.switches().stages(true);
-        StateMeters.bind(node, tags, registry);
+        for (var gauge : RaftGauge.OF_MEMBER) {
+            Gauge.builder(gauge.name(), () -> gauge.value().applyAsDouble(node.state()))
+                    .description(gauge.what())
+                    .baseUnit(gauge.unit())
+                    .tags(tags)
+                    .register(registry);
+        }
         bindCounters(registry);
         bindTimes(registry);
         bindFollowers(registry);
@@ -116,87 +94,116 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
 
     private void bindTimes(MeterRegistry registry) {
         for (var stage : EntryStage.values()) {
-            new TimeMeters(
-                            "raft.entry",
-                            "Latency of entries up to a stage",
-                            () ->
-                                    requireNonNull(
-                                            node.stages().get(stage), "every stage is measured"))
-                    .bind(registry, tags.and("stage", stage.name().toLowerCase(Locale.ROOT)));
+            bindTime(
+                    registry,
+                    "raft.entry",
+                    "Latency of entries up to a stage",
+                    tags.and("stage", stage.name().toLowerCase(Locale.ROOT)),
+                    () -> requireNonNull(node.stages().get(stage), "every stage is measured"));
         }
-        new TimeMeters("raft.disk.write", "Latency of a batched write to the log", node::diskWrites)
-                .bind(registry, tags);
+        bindTime(
+                registry,
+                "raft.disk.write",
+                "Latency of a batched write to the log",
+                tags,
+                node::diskWrites);
+    }
+
+    /// Count and total, percentiles since the start, and a histogram for percentiles of any period.
+    private static void bindTime(
+            MeterRegistry registry,
+            String name,
+            String what,
+            Tags tags,
+            Supplier<Histogram> times) {
+        FunctionTimer.builder(
+                        name,
+                        times,
+                        source -> source.get().count(),
+                        source -> source.get().totalNanos(),
+                        TimeUnit.NANOSECONDS)
+                .description(what)
+                .tags(tags)
+                .register(registry);
+        for (var percentile : RaftGauge.PERCENTILES) {
+            TimeGauge.builder(
+                            name + ".percentile",
+                            times,
+                            TimeUnit.NANOSECONDS,
+                            source -> source.get().nanosAtPercentile(percentile))
+                    .description(what + ": percentile since startup")
+                    .tags(tags.and("percentile", Double.toString(percentile)))
+                    .strongReference(true) // The other meters hold `times` only weakly.
+                    .register(registry);
+        }
+        for (var bits = BUCKET_BITS_MIN; bits <= BUCKET_BITS_MAX; bits++) {
+            var atMostNanos = (1L << bits) - 1;
+            bindBucket(
+                    registry,
+                    name,
+                    what,
+                    times,
+                    tags.and("le", Double.toString(atMostNanos / 1e9)),
+                    atMostNanos);
+        }
+        bindBucket(registry, name, what, times, tags.and("le", "+Inf"), Long.MAX_VALUE);
+    }
+
+    /// A counter for each bucket, because Micrometer's own histograms cannot be filled from
+    /// outside.
+    private static void bindBucket(
+            MeterRegistry registry,
+            String name,
+            String what,
+            Supplier<Histogram> times,
+            Tags tags,
+            long atMostNanos) {
+        FunctionCounter.builder(
+                        name + ".histogram", times, source -> source.get().countAtMost(atMostNanos))
+                .description(what + ": number of samples of at most `le` seconds")
+                .tags(tags)
+                .register(registry);
     }
 
     // ---- Followers, on a leader ----
 
     private void bindFollowers(MeterRegistry registry) {
-        var meters = new ArrayList<FollowerMeter>();
-        for (var value : FOLLOWER_VALUES) {
-            meters.add(new FollowerMeter(multiGauge(registry, value), value));
+        var gauges = new LinkedHashMap<RaftGauge<RaftGauge.Follower>, MultiGauge>();
+        for (var gauge : RaftGauge.OF_FOLLOWER) {
+            gauges.put(
+                    gauge,
+                    MultiGauge.builder(gauge.name())
+                            .description(gauge.what())
+                            .baseUnit(gauge.unit())
+                            .tags(tags)
+                            .register(registry));
         }
-        var seen = new Seen(meters);
-        subscriptions.add(node.listen(state -> seen.show(state.followers().keySet())));
+        var shown = new TreeSet<MemberId>();
+        subscriptions.add(
+                node.listen(state -> {
+                    if (!shown.equals(state.followers().keySet())) {
+                        shown.clear();
+                        shown.addAll(state.followers().keySet());
+                        gauges.forEach((gauge, meters) ->
+                                meters.register(
+                                        shown.stream()
+                                                .<Row<?>>map(follower -> row(follower, gauge))
+                                                .toList(),
+                                        true));
+                    }
+                }));
     }
 
-    private MultiGauge multiGauge(MeterRegistry registry, FollowerValue value) {
-        return MultiGauge.builder(value.name)
-                .description(value.what)
-                .baseUnit(value.unit)
-                .tags(tags)
-                .register(registry);
-    }
-
-    /// A per-follower gauge.
-    ///
-    /// @param unit the unit; null if the value is not a quantity
-    private record FollowerValue(
-            String name,
-            String what,
-            @Nullable String unit,
-            ToDoubleBiFunction<RaftState, FollowerStatus> value) {}
-
-    private record FollowerMeter(MultiGauge gauge, FollowerValue value) {}
-
-    /// Keeps a gauge for each follower. Runs on the state listener thread only.
-    private final class Seen {
-        private final List<FollowerMeter> meters;
-        private SortedSet<MemberId> shown = new TreeSet<>();
-
-        Seen(List<FollowerMeter> meters) {
-            this.meters = meters;
-        }
-
-        void show(Set<MemberId> followers) {
-            if (!followers.equals(shown)) {
-                shown = new TreeSet<>(followers);
-                meters.forEach(meter -> meter.gauge.register(rows(meter.value), true));
-            }
-        }
-
-        private List<Row<?>> rows(FollowerValue value) {
-            return shown.stream().<Row<?>>map(follower -> row(follower, value)).toList();
-        }
-
-        private Row<?> row(MemberId follower, FollowerValue value) {
-            return Row.of(
-                    Tags.of("follower", follower.toString()),
-                    () -> {
-                        var state = node.state();
-                        var known = state.followers().get(follower);
-                        return known == null ? Double.NaN : value.value.applyAsDouble(state, known);
-                    });
-        }
-    }
-
-    private static double lag(RaftState leader, FollowerStatus follower) {
-        return Math.max(0, leader.lastEntry().index() - follower.matchedIndex());
-    }
-
-    private static double ofSnapshot(
-            FollowerStatus follower, ToDoubleFunction<SnapshotTransfer> value) {
-        var transfer = follower.snapshot();
-        return transfer == null ? 0 : value.applyAsDouble(transfer);
+    private Row<?> row(MemberId follower, RaftGauge<RaftGauge.Follower> gauge) {
+        return Row.of(
+                Tags.of("follower", follower.toString()),
+                () -> {
+                    var state = node.state();
+                    var known = state.followers().get(follower);
+                    return known == null
+                            ? Double.NaN
+                            : gauge.value().applyAsDouble(new RaftGauge.Follower(state, known));
+                });
     }
 
     @Override

@@ -8,11 +8,11 @@ import io.balsa.server.api.admin.ErrorDetails;
 import io.balsa.server.api.admin.KvService;
 import io.balsa.server.api.admin.LeaseService;
 import io.balsa.server.api.admin.MemberAddressLookup;
+import io.balsa.server.api.admin.MetricsRoutes;
 import io.balsa.server.api.admin.audit.AuditRoute;
 import io.balsa.server.api.admin.audit.RecentAuditLines;
 import io.balsa.server.api.admin.health.GrpcHealth;
 import io.balsa.server.api.admin.health.HealthRoutes;
-import io.balsa.server.api.admin.metrics.MetricsRoute;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.api.compat.openraft.OpenraftMetrics;
@@ -189,7 +189,7 @@ public final class ClientApis implements AutoCloseable {
         var routes = new HttpRoutes(metrics.http());
         var json = new OpenraftMetrics(member.store()::state);
         var api = new HttpApi(routes, member.pipeline());
-        api.on(HttpMethod.GET, "/metrics", new MetricsRoute(metrics, json));
+        api.on(HttpMethod.GET, "/metrics", new MetricsRoutes(metrics, json)::scrape);
         HealthRoutes.addProbes(api, member, !config.get(Settings.AS_ETCD));
         return routes;
     }

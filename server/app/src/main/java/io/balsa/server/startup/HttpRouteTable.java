@@ -1,11 +1,9 @@
 package io.balsa.server.startup;
 
 import io.balsa.server.api.admin.LeadershipRoute;
+import io.balsa.server.api.admin.MetricsRoutes;
 import io.balsa.server.api.admin.health.ClusterEventsRoute;
 import io.balsa.server.api.admin.health.HealthRoutes;
-import io.balsa.server.api.admin.metrics.MetricsRoute;
-import io.balsa.server.api.admin.metrics.RecentMetricsRoute;
-import io.balsa.server.api.admin.metrics.SnapshotRoute;
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.api.compat.failover.FailoverRoutes;
 import io.balsa.server.api.compat.openraft.OpenraftMetrics;
@@ -50,12 +48,10 @@ record HttpRouteTable(
         api.onHandler(HttpMethod.GET, "/cluster/events", new ClusterEventsRoute(events))
                 .on(HttpMethod.POST, "/cluster/leader", new LeadershipRoute(member.membership()));
         if (config.get(Settings.METRICS)) {
-            api.on(HttpMethod.GET, "/metrics", new MetricsRoute(metrics, asJson))
-                    .on(HttpMethod.GET, "/metrics/recent", new RecentMetricsRoute(metrics.recent()))
-                    .onHandler(
-                            HttpMethod.GET,
-                            "/metrics/snapshot",
-                            new SnapshotRoute(metrics::snapshots));
+            var routes = new MetricsRoutes(metrics, asJson);
+            api.on(HttpMethod.GET, "/metrics", routes::scrape)
+                    .on(HttpMethod.GET, "/metrics/recent", routes::recent)
+                    .on(HttpMethod.GET, "/metrics/snapshot", _ -> routes.snapshot());
         } else {
             api.onHandler(HttpMethod.GET, "/metrics", asJson);
         }

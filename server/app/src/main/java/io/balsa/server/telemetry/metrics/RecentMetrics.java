@@ -156,7 +156,7 @@ public final class RecentMetrics {
         var rank = PERCENTILE * (now.count() - before.count());
         for (var at = 0; rank > 0 && at < all.size(); at++) {
             if (all.get(at).count() - old.get(at).count() >= rank) {
-                return Latencies.millis(Math.min(now.maxNanos(), all.get(at).atMostNanos()));
+                return Math.min(now.maxNanos(), all.get(at).atMostNanos()) / 1e6;
             }
         }
         return Double.NaN;

@@ -2,35 +2,23 @@ package io.balsa.server.telemetry.metrics;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.balsa.kv.store.model.LazyResult;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.log.snapshot.SnapshotChain;
-import io.balsa.raft.micrometer.RaftMeters;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.Node;
 import io.balsa.raft.node.metrics.EntryStage;
-import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.transport.TransportStatistics;
 import io.balsa.server.net.grpc.CallCounts;
 import io.balsa.server.net.http.HttpRoutes;
-import io.balsa.server.service.health.HealthMonitor;
 import io.balsa.server.service.member.Member;
-import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.service.memory.HeapPart;
 import io.balsa.server.service.store.RequestListener;
 import io.balsa.server.service.store.RequestListener.Access;
 import io.balsa.server.service.store.StoreUsage;
-import io.balsa.server.service.watch.WatchStatistics;
-import io.balsa.server.telemetry.metrics.etcd.EtcdMetrics;
-import io.balsa.server.telemetry.metrics.etcd.SnapshotMetrics;
+import io.balsa.server.telemetry.metrics.Exposition.Labels;
 import io.balsa.tls.Credentials;
-import io.balsa.wire.v1.ClusterHealth;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.Tags;
-import io.micrometer.core.instrument.config.MeterFilter;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+
+import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
 import java.util.Map;
@@ -39,71 +27,59 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 
-/// All meters of one member, with its `node_id`. Created first, then connected to the parts as they
-/// start. Closed with the member.
+/// All metrics of one member. Created first, then connected to the parts as they start. Closed with
+/// the member. Thread-safe.
+///
+/// There are no meters. Everything is counted where it happens, once for all names under which it
+/// is exported, and is only read during a scrape. So some 2,000 series cost an idle member no
+/// memory, and a request no more than a few increments.
 public final class ServerMetrics implements AutoCloseable {
-
-    private final PrometheusMeterRegistry registry;
-    private final SnapshotMeters snapshotMeters;
-    private final ProtocolMeters observer;
-    private final StoreMeters storeMeters;
-    private final HttpMeters httpMeters;
-    private final HealthMeters healthMeters;
-    private final MemberId member;
+    private final MemberId id;
     private final boolean isExtensive;
-    private final Map<String, Credentials> certificates = new ConcurrentHashMap<>();
+    private final SnapshotMetrics snapshots = new SnapshotMetrics();
+    private final ProtocolMetrics protocol;
+    private final RequestMetrics requests = new RequestMetrics();
     private final CallCounts calls = new CallCounts();
-    private final SnapshotMetrics etcdSnapshots = new SnapshotMetrics();
     private final RecentMetrics recent = new RecentMetrics();
-    private final AtomicReference<StoreUsage> usage = new AtomicReference<>(StoreUsage.EMPTY);
-    private final AtomicReference<ReplicatedStore> store = new AtomicReference<>();
+    private final Map<String, Credentials> certificates = new ConcurrentHashMap<>();
+    private volatile Supplier<SnapshotChain> chain = () -> SnapshotChain.NONE;
+    private volatile StoreUsage usage = StoreUsage.EMPTY;
+    private volatile @Nullable Running running;
 
-    private final AtomicReference<Supplier<WatchStatistics>> watchStatistics =
-            new AtomicReference<>(() -> new WatchStatistics(0, 0, 0, 0));
+    private record Running(
+            Member member,
+            Supplier<TransportStatistics> peers,
+            EtcdMetrics etcd,
+            ApplyMetrics apply) {}
 
-    private final AtomicReference<RaftMeters> raftMeters = new AtomicReference<>();
-    private final AtomicReference<EtcdMetrics> etcdMetrics = new AtomicReference<>();
-
-    /// @param isExtensive see [EtcdMetrics.Sources]
-    public ServerMetrics(MemberId member, boolean isExtensive) {
-        this.member = member;
+    /// @param isExtensive whether to export what etcd does with `--metrics=extensive`, and to time
+    ///   every command
+    public ServerMetrics(MemberId id, boolean isExtensive) {
+        this.id = id;
         this.isExtensive = isExtensive;
-        registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        registry.config().commonTags("node_id", member.toString());
-        // The library's histograms are counters with `le`. EtcdMetrics writes real ones.
-        registry.config().meterFilter(MeterFilter.deny(id -> id.getName().endsWith(".histogram")));
-        snapshotMeters = new SnapshotMeters(registry);
-        observer = new ProtocolMeters(registry, member, snapshotMeters, etcdSnapshots);
-        storeMeters = new StoreMeters(registry);
-        httpMeters = new HttpMeters(registry);
-        healthMeters = new HealthMeters(registry);
-        FunctionCounter.builder("grpc_calls_cancelled", calls, CallCounts::cancelled)
-                .description("gRPC calls cancelled by clients")
-                .register(registry);
+        protocol = new ProtocolMetrics(id, snapshots);
     }
 
     /// The member that is measured.
     public MemberId member() {
-        return member;
+        return id;
     }
 
     /// Measures what the member does.
     public Observer observer() {
-        return observer;
+        return protocol;
     }
 
     /// Measures requests to the store.
     public RequestListener storeListener() {
-        return storeMeters;
+        return requests;
     }
 
     /// Measures HTTP responses.
     public HttpRoutes.Listener http() {
-        return httpMeters;
+        return requests;
     }
 
     /// Measures gRPC calls.
@@ -111,159 +87,74 @@ public final class ServerMetrics implements AutoCloseable {
         return calls;
     }
 
-    /// Adds the meters of a running member.
-    ///
-    /// @param peers its peer traffic statistics
-    public void bind(Member member, Supplier<TransportStatistics> peers) {
-        var node = member.node();
-        store.set(member.store());
-        var meters = new RaftMeters(node, Tags.empty());
-        meters.bindTo(registry);
-        raftMeters.set(meters);
-        MemberGauges.bind(registry, node, () -> usage.get().keys());
-        new StorageMeters(registry).bind(member, usage::get);
-        healthMeters.bind(member.health()::verdict);
-        var sources =
-                new EtcdMetrics.Sources(
-                        peers, calls, httpMeters::responses, etcdSnapshots, isExtensive);
-        etcdMetrics.set(new EtcdMetrics(member, sources));
-        new MemoryMeters(registry, recent)
-                .bind(
-                        member.environment().runtime().memory(),
-                        member.store()::stateHeapBytes,
-                        () -> member.upkeep().statistics().cacheBytes());
-        bindRecent(node);
-        bindWatches(member.watches()::statistics);
-        if (member.backups() != null) {
-            bindBackups(member.health());
-        }
-        recent.start(member.health()::exchangeSamples, member.environment().runtime());
-    }
-
-    private void bindRecent(Node<LazyResult> node) {
-        recent.rate(
-                "writes_per_second",
-                () -> storeMeters.successes(Access.WRITE) + storeMeters.successes(Access.DELETE));
-        recent.rate("reads_per_second", () -> storeMeters.successes(Access.READ));
-        recent.percentile("write_p99_ms", () -> stage(node, EntryStage.APPLIED));
-        recent.percentile("disk_write_p99_ms", node::diskWrites);
-        recent.value(
-                "entries_behind", () -> node.state().commitIndex() - node.state().appliedIndex());
-        recent.value("term", () -> node.state().term());
-        recent.value("watches", () -> watches().watches());
-        var runtime = Runtime.getRuntime();
-        recent.value("heap_bytes", () -> runtime.totalMemory() - runtime.freeMemory());
-    }
-
-    private static Histogram stage(Node<LazyResult> node, EntryStage stage) {
-        return Objects.requireNonNull(node.stages().get(stage), "every stage is measured");
-    }
-
-    private WatchStatistics watches() {
-        return watchStatistics.get().get();
-    }
-
     /// The metrics of the last day.
     public RecentMetrics recent() {
         return recent;
     }
 
-    /// Adds the metrics of watches: `watch_streams`, `watch_watchers`, `watch_watchers_behind` and
-    /// `watch_events_total`.
-    private void bindWatches(Supplier<WatchStatistics> statistics) {
-        watches("watch_streams", "open watch streams", () -> statistics.get().streams());
-        watches("watch_watchers", "active watchers", () -> statistics.get().watches());
-        watches(
-                "watch_watchers_behind",
-                "watchers that have not caught up with the store",
-                () -> statistics.get().behind());
-        FunctionCounter.builder("watch_events", statistics, all -> all.get().events())
-                .description("events sent to watchers")
-                .register(registry);
-        watchStatistics.set(statistics);
+    /// Starts to measure a running member.
+    ///
+    /// @param peers its peer traffic statistics
+    public void bind(Member member, Supplier<TransportStatistics> peers) {
+        var runtime = member.environment().runtime();
+        var apply = new ApplyMetrics(runtime, isExtensive);
+        member.store().listenToCommands(apply);
+        member.node().switches().stages(true);
+        running = new Running(member, peers, new EtcdMetrics(member), apply);
+        bindRecent(member);
+        recent.start(member.health()::exchangeSamples, runtime);
     }
 
-    private void watches(String name, String what, Supplier<Number> value) {
-        Gauge.builder(name, value).description(what).strongReference(true).register(registry);
+    private void bindRecent(Member member) {
+        var node = member.node();
+        var jvm = Runtime.getRuntime();
+        recent.value(
+                "state_memory_percent",
+                () ->
+                        100.0
+                                * member.store().stateHeapBytes()
+                                / HeapPart.STATE.bytes(jvm.maxMemory()));
+        recent.value(
+                "clients_memory_percent",
+                () ->
+                        100.0
+                                * MemberMetrics.clientBytes(member)
+                                / HeapPart.CLIENTS.bytes(jvm.maxMemory()));
+        recent.rate(
+                "writes_per_second",
+                () -> requests.count(Access.WRITE, true) + requests.count(Access.DELETE, true));
+        recent.rate("reads_per_second", () -> requests.count(Access.READ, true));
+        recent.percentile(
+                "write_p99_ms",
+                () -> Objects.requireNonNull(node.stages().get(EntryStage.APPLIED)));
+        recent.percentile("disk_write_p99_ms", node::diskWrites);
+        recent.value(
+                "entries_behind", () -> node.state().commitIndex() - node.state().appliedIndex());
+        recent.value("term", () -> node.state().term());
+        recent.value("watches", () -> member.watches().statistics().watches());
+        recent.value("heap_bytes", () -> jvm.totalMemory() - jvm.freeMemory());
     }
 
-    /// The current composition of the latest snapshot.
-    public SnapshotState snapshots() {
-        return snapshotMeters.state();
+    /// Starts to measure the latest snapshot.
+    public void bindSnapshots(Supplier<SnapshotChain> latest) {
+        chain = latest;
     }
 
-    /// Adds the metrics of the latest snapshot.
-    public void bindSnapshots(Supplier<SnapshotChain> chain) {
-        snapshotMeters.bind(chain);
+    /// The composition of the latest snapshot.
+    public SnapshotChain snapshot() {
+        return chain.get();
     }
 
-    /// Adds what the verdict says about the backup; NaN while that is unknown.
-    private void bindBackups(HealthMonitor health) {
-        bindBackup(
-                "backup_age_seconds",
-                "How far the backup is behind",
-                health,
-                ClusterHealth::getBackupAgeSeconds);
-        bindBackup(
-                "backup_oldest_timestamp_seconds",
-                "Unix time of the oldest state that can be restored",
-                health,
-                ClusterHealth::getBackupOldestUnixSeconds);
-        bindBackup(
-                "backup_revision",
-                "The latest revision that was verified to be restorable",
-                health,
-                ClusterHealth::getBackupRevision);
-        bindBackup(
-                "backup_checked_timestamp_seconds",
-                "Unix time since which all that this revision needs has been read back",
-                health,
-                ClusterHealth::getBackupCheckedUnixSeconds);
+    /// The attempts to merge its deltas that have succeeded, or failed, since the start.
+    public long merges(boolean succeeded) {
+        return snapshots.merges(succeeded);
     }
 
-    private void bindBackup(
-            String name,
-            String description,
-            HealthMonitor health,
-            ToLongFunction<ClusterHealth> field) {
-        Supplier<Number> value =
-                () -> {
-                    var verdict = health.verdict();
-                    return verdict.hasBackupRevision()
-                            ? (double) field.applyAsLong(verdict)
-                            : Double.NaN;
-                };
-        Gauge.builder(name, value)
-                .description(description)
-                .strongReference(true)
-                .register(registry);
-    }
-
-    /// Adds `tls_certificate_expiry_seconds` and `tls_authority_expiry_seconds`: the Unix times at
-    /// which a port's certificate, and the earliest of its trusted CAs, expire.
+    /// Starts to watch when a port's certificate and its trusted CAs expire.
     ///
     /// @param port `client` or `peer`
     public void bindExpiry(String port, Credentials credentials) {
         certificates.put(port, credentials);
-        bindExpiry(
-                "tls_certificate_expiry_seconds",
-                "Unix time at which the current certificate expires",
-                port,
-                credentials::expiry);
-        bindExpiry(
-                "tls_authority_expiry_seconds",
-                "Unix time at which the earliest trusted CA expires",
-                port,
-                credentials::authorityExpiry);
-    }
-
-    private void bindExpiry(
-            String name, String what, String port, Supplier<Optional<Instant>> expiry) {
-        Gauge.builder(name, () -> seconds(expiry.get()))
-                .description(what)
-                .tag("port", port)
-                .strongReference(true)
-                .register(registry);
     }
 
     /// When the certificates and CAs of the ports expire, if that is soon.
@@ -286,33 +177,54 @@ public final class ServerMetrics implements AutoCloseable {
 
     /// Refreshes the values that only the apply thread can read. Never completes exceptionally.
     public CompletableFuture<Boolean> refresh() {
-        var replicated = store.get();
-        return replicated == null
+        var now = running;
+        return now == null
                 ? completedFuture(false)
-                : replicated
+                : now.member
+                        .store()
                         .queryAsCluster(StoreUsage::of, Consistency.LOCAL)
-                        .thenAccept(usage::set)
+                        .thenAccept(latest -> usage = latest)
                         .handle((_, failure) -> failure == null);
     }
 
     /// All metrics in Prometheus' format. Takes milliseconds. Call [#refresh] first.
     public String scrape() {
-        healthMeters.refresh();
-        var own = ReservedMeterNames.restored(registry.scrape());
-        var etcd = etcdMetrics.get();
-        return etcd == null ? own : own + etcd.scrape(usage.get());
+        var out = new Exposition(new StringBuilder(), Labels.NONE);
+        var own = out.with("node_id", id);
+        protocol.write(own);
+        requests.write(own);
+        snapshots.writeMerges(own);
+        own.counter("grpc_calls_cancelled_total", "Calls cancelled by clients.")
+                .set(calls.cancelled());
+        var expiry =
+                own.gauge(
+                        "tls_certificate_expiry_seconds",
+                        "Unix time at which the certificate expires.");
+        certificates.forEach(
+                (port, tls) -> expiry.set(Labels.of("port", port), seconds(tls.expiry())));
+        var authorities =
+                own.gauge(
+                        "tls_authority_expiry_seconds",
+                        "Unix time at which the earliest trusted CA expires.");
+        certificates.forEach((port, tls) ->
+                authorities.set(Labels.of("port", port), seconds(tls.authorityExpiry())));
+        var now = running;
+        if (now != null) {
+            new MemberMetrics(now.member, usage, snapshot()).write(own);
+            now.etcd.write(out, usage, now.peers.get(), requests);
+            now.apply.write(out);
+            snapshots.write(out, now.member.node().state());
+        }
+        new CallMetrics(calls, isExtensive).write(out);
+        ProcessMetrics.write(out);
+        return out.text().toString();
     }
 
     @Override
     public void close() {
-        var meters = raftMeters.get();
-        if (meters != null) {
-            meters.close();
+        var now = running;
+        if (now != null) {
+            now.etcd.close();
         }
-        var etcd = etcdMetrics.get();
-        if (etcd != null) {
-            etcd.close();
-        }
-        registry.close();
     }
 }

@@ -1,7 +1,7 @@
-/// A member's Prometheus metrics. They include the names that dashboards of the OpenRaft and
-/// SurrealKV store use, and those of `raft-micrometer`.
+/// The metrics of a member, in Prometheus' text format.
 ///
-/// Start with [ServerMetrics]. docs/operate/metrics.md explains each metric.
+/// Start with [ServerMetrics]. [MemberMetrics] lists Balsa's names and [EtcdMetrics] those of etcd;
+/// both write to one [Exposition].
 @NullMarked
 package io.balsa.server.telemetry.metrics;
 

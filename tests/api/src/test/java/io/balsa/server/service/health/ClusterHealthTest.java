@@ -379,10 +379,10 @@ class ClusterHealthTest {
         assertThat(json.at("/members/2/state").asText()).isEqualTo("UNREACHABLE");
         assertThat(http.get(servers.get(1), "/metrics"))
                 .contains(
-                        "balsa_health_status{node_id=\"2\",status=\"degraded\"} 1.0",
-                        "balsa_health_status{node_id=\"2\",status=\"healthy\"} 0.0",
-                        "balsa_health_problems{kind=\"member_unreachable\",node_id=\"2\"} 1.0",
-                        "balsa_health_from_leader{node_id=\"2\"} 1.0",
-                        "balsa_health_failures_tolerated{node_id=\"2\"} 0.0");
+                        "balsa_health_status{node_id=\"2\",status=\"degraded\"} 1",
+                        "balsa_health_status{node_id=\"2\",status=\"healthy\"} 0",
+                        "balsa_health_problems{kind=\"member_unreachable\",node_id=\"2\"} 1",
+                        "balsa_health_from_leader{node_id=\"2\"} 1",
+                        "balsa_health_failures_tolerated{node_id=\"2\"} 0");
     }
 }

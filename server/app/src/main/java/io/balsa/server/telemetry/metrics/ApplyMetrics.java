@@ -1,6 +1,6 @@
-package io.balsa.server.telemetry.metrics.etcd;
+package io.balsa.server.telemetry.metrics;
 
-import static io.balsa.server.telemetry.metrics.etcd.Distribution.seconds;
+import static io.balsa.server.telemetry.metrics.Exposition.doubling;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
@@ -8,7 +8,8 @@ import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.CommandListener;
 import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.server.service.runtime.ServiceRuntime;
-import io.balsa.server.telemetry.metrics.etcd.Exposition.Labels;
+import io.balsa.server.telemetry.metrics.Exposition.Distribution;
+import io.balsa.server.telemetry.metrics.Exposition.Labels;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -106,12 +107,12 @@ final class ApplyMetrics implements CommandListener {
                 .set(MILLISECONDS.toSeconds(compactedAtMillis));
         out.histogram(
                         "etcd_debugging_mvcc_index_compaction_pause_duration_milliseconds",
-                        Buckets.doubling("0.5", 14),
+                        doubling("0.5", 14),
                         "How long compactions delayed other commands.")
                 .set(Distribution.millis(compactions.histogram()));
         out.histogram(
                         "etcd_debugging_lease_ttl_total",
-                        Buckets.doubling("1", TTL_BUCKETS),
+                        doubling("1", TTL_BUCKETS),
                         "TTLs of granted leases, in seconds.")
                 .set(ttls());
         if (isExtensive) {
@@ -136,11 +137,11 @@ final class ApplyMetrics implements CommandListener {
         var durations =
                 out.histogram(
                         "etcd_server_apply_duration_seconds",
-                        Buckets.doubling("0.0001", 20),
+                        doubling("0.0001", 20),
                         "Time to apply a command.");
         times.forEach((kind, recorder) -> {
             var labels = Labels.of("op", kind.operation).and("success", kind.succeeded);
-            durations.set(labels.and("version", "v3"), seconds(recorder.histogram()));
+            durations.set(labels.and("version", "v3"), Distribution.seconds(recorder.histogram()));
         });
     }
 }

@@ -1,9 +1,13 @@
-package io.balsa.server.telemetry.metrics.etcd;
+package io.balsa.server.telemetry.metrics;
+
+import static io.balsa.server.telemetry.metrics.Exposition.USUAL_BUCKETS;
+import static io.balsa.server.telemetry.metrics.Exposition.doubling;
 
 import io.balsa.server.net.grpc.CallCounts;
 import io.balsa.server.net.grpc.CallCounts.Method;
-import io.balsa.server.telemetry.metrics.etcd.Exposition.Histograms;
-import io.balsa.server.telemetry.metrics.etcd.Exposition.Labels;
+import io.balsa.server.telemetry.metrics.Exposition.Distribution;
+import io.balsa.server.telemetry.metrics.Exposition.Histograms;
+import io.balsa.server.telemetry.metrics.Exposition.Labels;
 import io.balsa.wire.etcd.AuthGrpc;
 import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.KVGrpc;
@@ -13,6 +17,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -20,9 +25,8 @@ import java.util.Set;
 /// The gRPC calls of clients: under the names of Go's gRPC middleware, and under etcd's own names
 /// for the duration of certain requests.
 record CallMetrics(CallCounts calls, boolean isExtensive) {
-    private static final Buckets HANDLING =
-            Buckets.of(
-                    "0.005", "0.01", "0.025", "0.05", "0.1", "0.25", "0.5", "1", "2.5", "5", "10");
+    private static final List<BigDecimal> HANDLING =
+            Exposition.buckets("0.005 0.01 0.025 0.05 0.1 0.25 0.5 1 2.5 5 10");
 
     /// The services whose unary calls are requests to the store.
     private static final Set<String> STORE_SERVICES =
@@ -78,7 +82,7 @@ record CallMetrics(CallCounts calls, boolean isExtensive) {
     private void writeRequests(Exposition out) {
         var requests =
                 out.histogram(
-                        "etcd_server_request_duration_seconds", Buckets.USUAL, "Request latency.");
+                        "etcd_server_request_duration_seconds", USUAL_BUCKETS, "Request latency.");
         for (var method : calls.methods()) {
             var service = "" + method.descriptor().getServiceName();
             if (method.type() == MethodType.UNARY && STORE_SERVICES.contains(service)) {
@@ -89,7 +93,7 @@ record CallMetrics(CallCounts calls, boolean isExtensive) {
         var ranges =
                 out.histogram(
                         "etcd_server_range_duration_seconds",
-                        Buckets.doubling("0.0001", 20),
+                        doubling("0.0001", 20),
                         "Latency of range requests.");
         calls.method(KVGrpc.getRangeMethod())
                 .ifPresent(range -> writeByOutcome(ranges, range, Labels.NONE));
@@ -114,19 +118,19 @@ record CallMetrics(CallCounts calls, boolean isExtensive) {
     }
 
     private void writeMaintenance(Exposition out) {
-        var hashes = Buckets.doubling("0.01", 15);
+        var hashes = doubling("0.01", 15);
         out.histogram("etcd_mvcc_hash_duration_seconds", hashes, "Hash requests.")
                 .set(successes(MaintenanceGrpc.getHashMethod()));
         out.histogram("etcd_mvcc_hash_rev_duration_seconds", hashes, "HashKV requests.")
                 .set(successes(MaintenanceGrpc.getHashKVMethod()));
         out.histogram(
                         "etcd_disk_backend_snapshot_duration_seconds",
-                        Buckets.doubling("0.01", 17),
+                        doubling("0.01", 17),
                         "Downloads of snapshots by clients.")
                 .set(successes(MaintenanceGrpc.getSnapshotMethod()));
         out.histogram(
                         "etcd_disk_backend_defrag_duration_seconds",
-                        Buckets.doubling("0.1", 13),
+                        doubling("0.1", 13),
                         "Defragment requests.")
                 .set(successes(MaintenanceGrpc.getDefragmentMethod()));
     }

@@ -1,9 +1,9 @@
-package io.balsa.server.telemetry.metrics.etcd;
+package io.balsa.server.telemetry.metrics;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 
 import io.balsa.server.process.BuildInfo;
-import io.balsa.server.telemetry.metrics.etcd.Exposition.Labels;
+import io.balsa.server.telemetry.metrics.Exposition.Labels;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
