@@ -11,9 +11,8 @@ import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.time.TimeMarker;
 
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /// Compacts the store when its history exceeds the retention, and frees the memory of the index.
@@ -26,7 +25,6 @@ public final class AutomaticCompaction {
     private final Scheduler clock;
 
     // Confined to the scheduler thread.
-    private boolean isBusy;
     private long measuredAt = -1;
     private KeyStats keyStats = new KeyStats(0, 0);
 
@@ -68,48 +66,34 @@ public final class AutomaticCompaction {
             Scheduler clock) {
         var compaction =
                 new AutomaticCompaction(store, time, retention, revisionPeriodNanos, clock);
-        clock.repeat(compaction::poll, PERIOD_NANOS);
+        clock.repeatUnlessBusy(compaction::poll, PERIOD_NANOS);
     }
 
     /// Skips the measurement if nothing was applied since the last one.
-    private void poll() {
-        if (isBusy) {
-            return;
-        }
+    private CompletableFuture<?> poll() {
         var applied = store.state().appliedIndex();
         if (applied == measuredAt) {
-            decide(); // Revisions age even without writes.
-            return;
+            return decide(); // Revisions age even without writes.
         }
-        isBusy = true;
-        var _ =
-                store.queryAsCluster(Measured::of, Consistency.LOCAL)
-                        .whenCompleteAsync((measured, _) -> onMeasured(measured, applied), clock);
+        return store.queryAsCluster(Measured::of, Consistency.LOCAL)
+                .thenComposeAsync(measured -> onMeasured(measured, applied), clock);
     }
 
-    private void onMeasured(@Nullable Measured measured, long applied) {
-        isBusy = false;
-        if (measured == null) {
-            return;
-        }
+    private CompletableFuture<?> onMeasured(Measured measured, long applied) {
         if (measured.isMore()) {
-            poll();
-            return;
+            return poll();
         }
         keyStats = measured.keyStats();
         measuredAt = applied;
-        decide();
+        return decide();
     }
 
-    private void decide() {
+    private CompletableFuture<?> decide() {
         var state = store.state();
         var isLeader = state.member().equals(state.leader());
         var target = policy.target(retention.get(), keyStats, clock.nanoTime());
-        if (isLeader && target > Math.max(keyStats.compacted(), 0)) {
-            isBusy = true;
-            var _ =
-                    store.executeAsCluster(new Command.Compact(target))
-                            .whenCompleteAsync((_, _) -> isBusy = false, clock);
-        }
+        return isLeader && target > Math.max(keyStats.compacted(), 0)
+                ? store.executeAsCluster(new Command.Compact(target))
+                : CompletableFuture.completedFuture(true);
     }
 }

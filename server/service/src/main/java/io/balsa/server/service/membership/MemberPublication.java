@@ -31,9 +31,6 @@ public final class MemberPublication {
 
     private volatile MemberAttributes own = MemberAttributes.NONE;
 
-    // Confined to the scheduler thread.
-    private boolean isBusy;
-
     public MemberPublication(ReplicatedStore store, Scheduler clock) {
         this.store = store;
         this.clock = clock;
@@ -43,7 +40,7 @@ public final class MemberPublication {
     /// cluster has these attributes.
     public CompletableFuture<Void> start(MemberAttributes attributes) {
         own = attributes;
-        clock.repeat(this::poll, PERIOD_NANOS);
+        clock.repeatUnlessBusy(this::poll, PERIOD_NANOS);
         return published;
     }
 
@@ -66,24 +63,21 @@ public final class MemberPublication {
         return state.committed().membership().promotable().contains(member);
     }
 
-    private void poll() {
+    private @Nullable CompletableFuture<?> poll() {
         var state = store.state();
-        if (isBusy
-                || state.leader() == null
+        if (state.leader() == null
                 || !state.membership().isMember(state.member())
                 || awaitsPromotion(state.member(), state)) {
-            return;
+            return null;
         }
         if (!store.hasCaughtUp()) { // It may not know yet what it has published before.
-            track(store.catchUp());
-            return;
+            return store.catchUp();
         }
         var change = change(state);
         if (change == null) {
             published.complete(null);
-        } else {
-            track(store.executeAsCluster(change));
         }
+        return change == null ? null : store.executeAsCluster(change);
     }
 
     /// The next difference between the store and what it should hold; null if there is none.
@@ -104,10 +98,5 @@ public final class MemberPublication {
                 .map(ForgetMember::new)
                 .findFirst()
                 .orElse(null);
-    }
-
-    private void track(CompletableFuture<?> request) {
-        isBusy = true;
-        var _ = request.whenCompleteAsync((_, _) -> isBusy = false, clock);
     }
 }

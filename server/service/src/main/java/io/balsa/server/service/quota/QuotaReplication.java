@@ -58,7 +58,6 @@ public final class QuotaReplication {
     private boolean hasWarned;
 
     // Confined to the scheduler thread.
-    private boolean isBusy;
     private long loggedBytes;
     private @Nullable Problem logged;
 
@@ -80,7 +79,8 @@ public final class QuotaReplication {
 
     /// Starts the periodic check, which runs until the scheduler shuts down.
     public void start() {
-        clock.repeat(this::poll, PERIOD_NANOS);
+        clock.repeat(this::logChange, PERIOD_NANOS);
+        clock.repeatUnlessBusy(this::poll, PERIOD_NANOS);
     }
 
     /// Completes with the cause if this member is a learner that cannot hold the store.
@@ -88,32 +88,30 @@ public final class QuotaReplication {
         return failure;
     }
 
-    private void poll() {
-        logChange();
+    private @Nullable CompletableFuture<?> poll() {
         var state = store.state();
-        if (isBusy || state.leader() == null || !state.membership().isMember(state.member())) {
-            return;
+        if (state.leader() == null || !state.membership().isMember(state.member())) {
+            return null;
         }
         if (!store.hasCaughtUp()) { // It may not know yet what it has replicated before.
-            track(store.catchUp());
-            return;
+            return store.catchUp();
         }
         var quotas = store.quotas();
         var corrections = corrections(quotas, state);
         if (!corrections.isEmpty() && state.member().equals(state.leader())) {
-            track(
-                    CompletableFuture.allOf(
-                            corrections.stream()
-                                    .map(command -> store.executeInTerm(command, state.term()))
-                                    .toArray(CompletableFuture<?>[]::new)));
+            return CompletableFuture.allOf(
+                    corrections.stream()
+                            .map(command -> store.executeInTerm(command, state.term()))
+                            .toArray(CompletableFuture<?>[]::new));
         } else if (!state.membership().isVoter(state.member())) {
-            track(checkLearner(state.membership().promotable().contains(state.member())));
+            return checkLearner(state.membership().promotable().contains(state.member()));
         } else if (quotas.keySet().containsAll(state.membership().voters())) {
-            replicate(state.member(), quotas.getOrDefault(state.member(), Quota.NONE));
+            return replicate(state.member(), quotas.getOrDefault(state.member(), Quota.NONE));
         }
+        return null;
     }
 
-    private void replicate(MemberId member, Quota current) {
+    private @Nullable CompletableFuture<?> replicate(MemberId member, Quota current) {
         var configured = settings.get();
         var previous = current.equals(Quota.UNKNOWN) ? Quota.NONE : current;
         var bytes = QuotaSizing.bytes(configured, disk.capacityBytes(), previous);
@@ -122,9 +120,7 @@ public final class QuotaReplication {
             LOG.info("the quota is now {} MiB of data and history", bytes >> 20);
         }
         var wanted = new Quota(bytes, configured.indexBytes(), disk.isFull());
-        if (!wanted.equals(current)) {
-            track(store.executeAsCluster(new SetQuota(member, wanted)));
-        }
+        return wanted.equals(current) ? null : store.executeAsCluster(new SetQuota(member, wanted));
     }
 
     /// The store that counts is the leader's, so a promotion waits until this learner has applied
@@ -196,11 +192,6 @@ public final class QuotaReplication {
                         .filter(member -> !state.committed().membership().isVoter(member))
                         .map(member -> new SetQuota(member, Quota.NONE));
         return Stream.concat(added, removed).toList();
-    }
-
-    private void track(CompletableFuture<?> request) {
-        isBusy = true;
-        var _ = request.whenCompleteAsync((_, _) -> isBusy = false, clock);
     }
 
     private void logChange() {

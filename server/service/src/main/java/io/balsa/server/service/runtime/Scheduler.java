@@ -1,7 +1,11 @@
 package io.balsa.server.service.runtime;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /// A monotonic clock, and a serial executor for short tasks that never block. Thread-safe.
 ///
@@ -35,6 +39,21 @@ public interface Scheduler extends Executor {
                         task.run();
                     } finally {
                         repeat(task, pauseNanos);
+                    }
+                },
+                pauseNanos);
+    }
+
+    /// Repeats a step of background work that may continue asynchronously. Turns are skipped until
+    /// the future of the last step has completed, however that ends. A step that has nothing to
+    /// wait for returns null.
+    default void repeatUnlessBusy(Supplier<@Nullable CompletableFuture<?>> step, long pauseNanos) {
+        var last = new AtomicReference<@Nullable CompletableFuture<?>>();
+        repeat(
+                () -> {
+                    var pending = last.get();
+                    if (pending == null || pending.isDone()) {
+                        last.set(step.get());
                     }
                 },
                 pauseNanos);
