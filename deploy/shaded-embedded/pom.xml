@@ -79,6 +79,7 @@
               <!-- The application chooses how to log. -->
               <exclude>ch.qos.logback:*</exclude>
               <!-- In balsa-client. ShadedJarsTest checks that no class is in both. -->
+              <exclude>com.google.code.gson:*</exclude>
               <exclude>com.google.errorprone:*</exclude>
               <exclude>com.google.guava:*</exclude>
               <exclude>com.google.protobuf:protobuf-java</exclude>

@@ -1,6 +1,7 @@
 /// The Java client. `io.balsa.client` is the package to start with.
 @SuppressWarnings("module") // The simulator and the embedded server are compiled later.
 module io.balsa.client {
+    requires com.google.gson;
     requires com.google.protobuf;
     requires io.balsa.tls;
     requires io.balsa.wire;

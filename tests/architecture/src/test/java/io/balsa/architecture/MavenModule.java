@@ -99,6 +99,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                                     "javax.net.ssl",
                                     "com.auth0.jwt..",
                                     "com.fasterxml.jackson.core",
+                                    "com.google.common.cache",
                                     "com.google.protobuf",
                                     "org.bouncycastle.crypto..")),
                     module(
@@ -134,7 +135,11 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                             "client",
                             "io.balsa.client..",
                             List.of("raft/tls", "server/api"),
-                            with("io.grpc..", "io.netty..", "com.google.protobuf..")),
+                            with(
+                                    "io.grpc..",
+                                    "io.netty..",
+                                    "com.google.gson",
+                                    "com.google.protobuf..")),
                     module(
                             "server/simulator",
                             "io.balsa.simulator..",

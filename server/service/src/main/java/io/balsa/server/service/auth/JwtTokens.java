@@ -8,6 +8,8 @@ import com.auth0.jwt.JWT;
 import com.auth0.jwt.interfaces.DecodedJWT;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.Principal;
@@ -25,8 +27,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
 /// Tokens that are signed with the operator's keys and expire at a fixed time, like etcd's `jwt`
 /// tokens. They have etcd's claims, so etcd and any other holder of the keys can verify and issue
@@ -54,7 +54,11 @@ final class JwtTokens implements UserTokens {
                     .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
                     .build();
 
-    private final Map<String, Claims> verified = new ConcurrentHashMap<>();
+    private final Cache<String, Claims> verified =
+            CacheBuilder.newBuilder()
+                    .concurrencyLevel(1)
+                    .maximumSize(TokenExtensions.TOKENS_MAX)
+                    .build();
     private final JwtKeys keys;
     private final Duration ttl;
     private final InstantSource clock;
@@ -111,7 +115,7 @@ final class JwtTokens implements UserTokens {
                         .withClaim(PASSWORD_REVISION, user.passwordRevision())
                         .withExpiresAt(clock.instant().plus(ttl))
                         .sign(keys.algorithm());
-        remember(token, Claims.of(JWT.decode(token)));
+        verified.put(token, Claims.of(JWT.decode(token)));
         return token;
     }
 
@@ -119,7 +123,7 @@ final class JwtTokens implements UserTokens {
     public Principal.@Nullable User user(
             AuthState state, String token, @Nullable SocketAddress client) throws RequestFailure {
         var now = clock.millis() / 1_000;
-        var claims = verified.get(token);
+        var claims = verified.getIfPresent(token);
         if (claims == null) {
             claims = verify(token, now, client);
         }
@@ -145,7 +149,7 @@ final class JwtTokens implements UserTokens {
             if (!claims.isValidAt(now) || !isSigned(content, Requester.network(client))) {
                 return null;
             }
-            remember(token, claims);
+            verified.put(token, claims);
             return claims;
         } catch (RuntimeException _) {
             // The library throws more than the one exception that it declares.
@@ -191,13 +195,6 @@ final class JwtTokens implements UserTokens {
             }
             return false;
         }
-    }
-
-    private void remember(String token, Claims claims) {
-        if (verified.size() >= TokenExtensions.TOKENS_MAX) {
-            verified.clear();
-        }
-        verified.put(token, claims);
     }
 
     /// Use does not extend these tokens.
