@@ -81,4 +81,25 @@ public final class RateLimitedLog {
         known.unlogged = 0;
         return true;
     }
+
+    /// Logs a bug, which a client may be able to trigger thousands of times per second. Its subject
+    /// is where it was thrown, and its stack trace is logged at debug level.
+    ///
+    /// @param what what failed
+    public void unexpected(String what, Throwable failure) {
+        log.debug("{}", what, failure);
+        var trace = failure.getStackTrace();
+        var location = trace.length == 0 ? "an unknown location" : trace[0].toString();
+        warn(
+                failure.getClass() + location,
+                "%s: %s, at %s (stack trace at debug level)".formatted(what, failure, location));
+    }
+
+    /// Logs that the problem of `subject` has ended, if it was logged. It is logged at once if it
+    /// returns.
+    public synchronized void resolve(String subject, String message) {
+        if (subjects.remove(subject) != null) {
+            log.info("{}", message);
+        }
+    }
 }

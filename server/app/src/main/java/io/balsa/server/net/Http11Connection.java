@@ -8,13 +8,13 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.http.RequestDecoder;
+import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.StreamedBody;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.net.limit.PortMemory;
-import io.balsa.server.net.limit.UnexpectedErrorLog;
 import io.balsa.server.service.memory.Reservation;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
@@ -55,7 +55,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
     private static final int PENALTIES_PER_REQUEST = 4;
 
     private static final Logger LOG = LoggerFactory.getLogger(Http11Connection.class);
-    private static final UnexpectedErrorLog UNEXPECTED = new UnexpectedErrorLog(LOG);
+    private static final RateLimitedLog UNEXPECTED = RateLimitedLog.everyMinute(LOG);
 
     private enum State {
         READING,
@@ -180,7 +180,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         if (failure instanceof IOException) {
             LOG.debug("lost the connection to {}", context.channel().remoteAddress(), failure);
         } else {
-            UNEXPECTED.log("closing a client connection", failure);
+            UNEXPECTED.unexpected("closing a client connection", failure);
         }
         context.close();
     }

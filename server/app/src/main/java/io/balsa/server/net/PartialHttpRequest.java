@@ -4,6 +4,7 @@ import static java.lang.Math.max;
 import static java.lang.Math.min;
 
 import io.balsa.raft.http.RequestDecoder;
+import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.server.net.http.HttpConnection;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpMethod;
@@ -13,7 +14,6 @@ import io.balsa.server.net.http.HttpTarget;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.net.limit.PortMemory;
-import io.balsa.server.net.limit.UnexpectedErrorLog;
 import io.balsa.server.service.memory.Account;
 import io.balsa.server.service.memory.MemoryBudget;
 import io.balsa.server.service.memory.Payer;
@@ -54,8 +54,8 @@ final class PartialHttpRequest implements RequestMemory {
     /// Rejections that a client can provoke indefinitely.
     private static final Set<Integer> REJECTIONS = Set.of(400, 401, 403, 429, 503);
 
-    private static final UnexpectedErrorLog UNEXPECTED =
-            new UnexpectedErrorLog(LoggerFactory.getLogger(PartialHttpRequest.class));
+    private static final RateLimitedLog UNEXPECTED =
+            RateLimitedLog.everyMinute(LoggerFactory.getLogger(PartialHttpRequest.class));
 
     private final io.netty.handler.codec.http.HttpRequest head;
     private final HttpMethod method;
@@ -245,7 +245,7 @@ final class PartialHttpRequest implements RequestMemory {
     /// The response if the handler has failed.
     HttpResponse internalError(Throwable failure) {
         memory.checkOutOfMemory(failure);
-        UNEXPECTED.log("could not handle " + this, failure);
+        UNEXPECTED.unexpected("could not handle " + this, failure);
         return HttpResponse.error(500, "internal error, see the log of this member");
     }
 

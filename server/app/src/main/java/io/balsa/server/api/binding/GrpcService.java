@@ -1,9 +1,9 @@
 package io.balsa.server.api.binding;
 
 import io.balsa.kv.store.model.ValueUnavailableException;
+import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.server.net.grpc.CallErrorInterceptor;
 import io.balsa.server.net.grpc.GrpcCalls;
-import io.balsa.server.net.limit.UnexpectedErrorLog;
 import io.balsa.server.service.admission.WorkClass;
 import io.balsa.server.service.lock.LockFailure;
 import io.balsa.server.service.pipeline.Call;
@@ -40,8 +40,8 @@ import java.util.function.Supplier;
 /// A gRPC service whose methods are served by the [Pipeline]. Add all methods before the first
 /// call.
 public final class GrpcService implements BindableService {
-    private static final UnexpectedErrorLog UNEXPECTED =
-            new UnexpectedErrorLog(LoggerFactory.getLogger(GrpcService.class));
+    private static final RateLimitedLog UNEXPECTED =
+            RateLimitedLog.everyMinute(LoggerFactory.getLogger(GrpcService.class));
 
     private final Pipeline pipeline;
     private final ServiceDescriptor generated;
@@ -77,7 +77,7 @@ public final class GrpcService implements BindableService {
             case LockFailure known ->
                     Status.UNKNOWN.withDescription(known.getMessage()).asException();
             case Throwable unexpected -> {
-                UNEXPECTED.log("could not handle a request", unexpected);
+                UNEXPECTED.unexpected("could not handle a request", unexpected);
                 yield CallErrorInterceptor.BUG.asException();
             }
         };

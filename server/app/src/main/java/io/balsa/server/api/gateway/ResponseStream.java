@@ -2,6 +2,7 @@ package io.balsa.server.api.gateway;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.server.api.gateway.InProcessCall.Service;
 import io.balsa.server.net.grpc.CallErrorInterceptor;
 import io.balsa.server.net.http.HttpConnection;
@@ -10,7 +11,6 @@ import io.balsa.server.net.http.StreamedBody;
 import io.balsa.server.net.large.MessageEncoding;
 import io.balsa.server.net.large.MessagePieces.Piece;
 import io.balsa.server.net.large.MessageSink;
-import io.balsa.server.net.limit.UnexpectedErrorLog;
 import io.balsa.server.service.memory.Account;
 import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.request.FailureCauses;
@@ -36,8 +36,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /// The HTTP status is sent with the first message, so a call that fails immediately gets the status
 /// of its error.
 final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody, MessageSink {
-    private static final UnexpectedErrorLog UNEXPECTED =
-            new UnexpectedErrorLog(LoggerFactory.getLogger(ResponseStream.class));
+    private static final RateLimitedLog UNEXPECTED =
+            RateLimitedLog.everyMinute(LoggerFactory.getLogger(ResponseStream.class));
 
     /// The backlog of unencoded messages at which the service must wait.
     private static final int PENDING_BYTES_MAX = 64 << 10;
@@ -261,7 +261,7 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody, 
             if (FailureCauses.of(failure) instanceof RequestFailure dropped) {
                 end(GatewayErrors.dropped(dropped));
             } else {
-                UNEXPECTED.log("could not send a response as JSON", failure);
+                UNEXPECTED.unexpected("could not send a response as JSON", failure);
                 end(CallErrorInterceptor.BUG);
             }
         }

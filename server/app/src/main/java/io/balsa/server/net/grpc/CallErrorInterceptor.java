@@ -3,7 +3,7 @@ package io.balsa.server.net.grpc;
 import com.google.protobuf.InvalidProtocolBufferException;
 
 import io.balsa.kv.store.model.Problem;
-import io.balsa.server.net.limit.UnexpectedErrorLog;
+import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.wire.etcd.KVGrpc;
 import io.grpc.BindableService;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -30,8 +30,8 @@ public final class CallErrorInterceptor implements ServerInterceptor {
     public static final Status BUG =
             Status.INTERNAL.withDescription("internal error, see the log of this member");
 
-    private static final UnexpectedErrorLog UNEXPECTED =
-            new UnexpectedErrorLog(LoggerFactory.getLogger(CallErrorInterceptor.class));
+    private static final RateLimitedLog UNEXPECTED =
+            RateLimitedLog.everyMinute(LoggerFactory.getLogger(CallErrorInterceptor.class));
 
     /// Wraps a service. Its messages are decoded inside the wrapper, so that malformed ones are
     /// caught here.
@@ -53,7 +53,7 @@ public final class CallErrorInterceptor implements ServerInterceptor {
                     ? malformed(method, broken)
                     : known.getStatus();
         }
-        UNEXPECTED.log("could not handle " + method, failure);
+        UNEXPECTED.unexpected("could not handle " + method, failure);
         return BUG;
     }
 

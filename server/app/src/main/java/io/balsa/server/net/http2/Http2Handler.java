@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
-import io.balsa.server.net.limit.UnexpectedErrorLog;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -80,7 +80,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
     private static final long DRAIN_PING = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(Http2Handler.class);
-    private static final UnexpectedErrorLog UNEXPECTED = new UnexpectedErrorLog(LOG);
+    private static final RateLimitedLog UNEXPECTED = RateLimitedLog.everyMinute(LOG);
 
     private final ClientConnection client;
     private final ClientPortLimits limits;
@@ -305,7 +305,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
             @Nullable Http2Exception error) {
         client.memory().checkOutOfMemory(cause);
         if (error == null && !(cause instanceof IOException)) {
-            UNEXPECTED.log("closing a client connection", cause);
+            UNEXPECTED.unexpected("closing a client connection", cause);
         }
         if (!isFailed) {
             isFailed = true;

@@ -6,9 +6,11 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.files.Pin;
 import io.balsa.kv.store.model.ValueUnavailableException;
+import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.server.service.backup.BackupLog.View;
 import io.balsa.server.service.backup.ContinuousBackup.Parts;
 import io.balsa.server.service.backup.format.BackupState;
+import io.balsa.server.service.request.FailureCauses;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,6 +29,8 @@ import java.util.function.Supplier;
 /// time does all the work; a long checkpoint pauses for the uploads of changes.
 final class TermBackup {
     private static final Logger LOG = LoggerFactory.getLogger(TermBackup.class);
+    private static final String UPLOAD = "upload the backup";
+    private static final String CHECK = "checkpoint or check the backup";
     private static final long RETRY_NANOS = SECONDS.toNanos(1);
     private static final long PIN_NANOS_MAX = MINUTES.toNanos(1);
 
@@ -53,9 +57,7 @@ final class TermBackup {
     private volatile boolean isWorking;
 
     // Confined to the background task.
-    private final UploadFailureLog uploadFailures = new UploadFailureLog(LOG, "upload the backup");
-    private final UploadFailureLog otherFailures =
-            new UploadFailureLog(LOG, "checkpoint or check the backup");
+    private final RateLimitedLog failures = RateLimitedLog.everyMinute(LOG);
     private @Nullable BackupLog log;
     private @Nullable TimelineBackup timeline;
     private long uploadedRevision;
@@ -144,10 +146,10 @@ final class TermBackup {
                 publish();
             }
             recordWhetherBehind();
-            otherFailures.onSuccess();
+            onSuccess(CHECK);
         } catch (IOException | RuntimeException failure) {
             if (parts.leads(term) && (isCurrent || !(failure instanceof IOException))) {
-                otherFailures.onFailure(failure, parts.nanos());
+                onFailure(CHECK, failure);
             }
         } finally {
             isWorking = false;
@@ -168,13 +170,13 @@ final class TermBackup {
             uploadedNanos = view.nanos();
             uploadedRevision = view.content().revision();
             isCurrent = true;
-            uploadFailures.onSuccess();
+            onSuccess(UPLOAD);
             return view;
         } catch (IOException | CompletionException | ValueUnavailableException failure) {
             isCurrent = false;
             earlyNanos = parts.nanos() + RETRY_NANOS;
             if (parts.leads(term)) {
-                uploadFailures.onFailure(failure, parts.nanos());
+                onFailure(UPLOAD, failure);
             }
             return null;
         } finally {
@@ -279,5 +281,13 @@ final class TermBackup {
                                 recorded.state().getTimeline(),
                                 current != null && current.isDamaged(),
                                 current == null ? List.of() : current.alarms()));
+    }
+
+    private void onFailure(String work, Throwable failure) {
+        failures.warn(work, "cannot %s; retrying: %s".formatted(work, FailureCauses.of(failure)));
+    }
+
+    private void onSuccess(String work) {
+        failures.resolve(work, "can %s again".formatted(work));
     }
 }
