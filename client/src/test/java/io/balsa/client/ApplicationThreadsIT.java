@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.balsa.client.call.Clients;
 import io.balsa.client.call.DefaultClientRuntime;
-import io.balsa.client.internal.InProcessTransport;
+import io.balsa.client.internal.ClientRuntime.InProcessTransport;
 import io.balsa.server.Server;
 import io.grpc.ManagedChannelBuilder;
 

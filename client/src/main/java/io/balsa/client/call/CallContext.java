@@ -4,7 +4,7 @@ import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.FailureReason;
 import io.balsa.client.internal.ClientRuntime;
-import io.balsa.client.internal.InProcessTransport;
+import io.balsa.client.internal.ClientRuntime.InProcessTransport;
 
 import org.jspecify.annotations.Nullable;
 

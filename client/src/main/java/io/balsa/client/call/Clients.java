@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.internal.ClientRuntime;
-import io.balsa.client.internal.InProcessTransport;
+import io.balsa.client.internal.ClientRuntime.InProcessTransport;
 
 import org.jspecify.annotations.Nullable;
 

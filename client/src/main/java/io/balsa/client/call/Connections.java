@@ -4,16 +4,25 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.client.AdminToken;
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
 import io.balsa.client.internal.ClientRuntime;
-import io.balsa.client.internal.InProcessTransport;
+import io.balsa.client.internal.ClientRuntime.InProcessTransport;
+import io.balsa.wire.etcd.AuthGrpc;
+import io.balsa.wire.v1.AdminServiceGrpc;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.ConnectivityState;
 import io.grpc.Deadline;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The lazily opened connections to members: one for lease renewals, and one for everything else.
@@ -177,6 +187,31 @@ public final class Connections implements AutoCloseable {
         awaitEnd(closing);
         if (sockets != null) {
             sockets.close(CLOSE_NANOS_MAX);
+        }
+    }
+
+    /// Sends the admin token, but only with calls that need it.
+    record AdminTokenInterceptor(AdminToken token) implements ClientInterceptor {
+        private static final Metadata.Key<String> AUTHORIZATION =
+                Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+        private static final Set<String> ADMINISTRATION =
+                Set.of(AdminServiceGrpc.SERVICE_NAME, AuthGrpc.SERVICE_NAME);
+
+        @Override
+        public <Q, A> ClientCall<Q, A> interceptCall(
+                MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+            var call = next.newCall(method, options);
+            if (!ADMINISTRATION.contains("" + method.getServiceName())) {
+                return call;
+            }
+            return new SimpleForwardingClientCall<>(call) {
+                @Override
+                public void start(Listener<A> listener, Metadata headers) {
+                    headers.put(AUTHORIZATION, "Bearer " + token.secret());
+                    super.start(listener, headers);
+                }
+            };
         }
     }
 }

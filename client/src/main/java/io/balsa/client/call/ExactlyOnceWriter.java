@@ -1,10 +1,13 @@
 package io.balsa.client.call;
 
+import com.google.protobuf.ByteString;
+
 import io.balsa.client.CallFailure;
 import io.balsa.client.FailureReason;
 import io.balsa.client.call.CallRequest.RetryPolicy;
 import io.balsa.client.call.CallRequest.Target;
 import io.balsa.wire.v1.ExecuteRequest;
+import io.balsa.wire.v1.IdempotencyKey;
 import io.balsa.wire.v1.KVServiceGrpc;
 import io.balsa.wire.v1.OpenSession;
 import io.grpc.MethodDescriptor;
@@ -12,9 +15,11 @@ import io.grpc.MethodDescriptor;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
+import java.util.random.RandomGenerator;
 
 /// Sends writes in the client's session, which the first write opens.
 ///
@@ -168,5 +173,70 @@ public final class ExactlyOnceWriter {
         return cause instanceof CallFailure known
                 ? known
                 : new CallFailure(FailureReason.INTERNAL, "" + cause, true, null, cause);
+    }
+
+    /// Assigns serial numbers to a client's writes, so that each is applied exactly once however
+    /// often it is retried.
+    ///
+    /// The store caches only the latest responses of a session and rejects older serial numbers. So
+    /// no new number is issued while the oldest pending write would fall out of that window.
+    static final class WriteWindow implements CallQueue.Limit<WriteWindow.Serial> {
+        private final int size;
+        private final TreeSet<Long> pending = new TreeSet<>();
+
+        /// Serial number 0 opens a session.
+        private long next = 1;
+
+        /// @param acknowledgedBelow no write with a lower number needs its response any more
+        record Serial(long number, long acknowledgedBelow) {}
+
+        WriteWindow(int size) {
+            this.size = size;
+        }
+
+        @Override
+        public @Nullable Serial tryAcquire() {
+            if (!pending.isEmpty() && next - pending.first() >= size) {
+                return null;
+            }
+            pending.add(next);
+            return new Serial(next++, pending.first());
+        }
+
+        @Override
+        public void release(Serial serial) {
+            pending.remove(serial.number());
+        }
+    }
+
+    /// A session that the store has opened, in which it applies each serial number at most once.
+    ///
+    /// @param openedAt the revision at which it was opened. Every write carries it, so the store
+    ///   rejects the write after an eviction, even if a delayed duplicate of the opening request
+    ///   has recreated the session
+    record Session(ByteString name, long openedAt) {
+        /// For servers without sessions.
+        static final Session NONE = new Session(ByteString.EMPTY, 0);
+
+        private static final int NAME_BYTES = 16;
+
+        /// The key of the request that opens a new session.
+        static IdempotencyKey opening(RandomGenerator random) {
+            var name = new byte[NAME_BYTES];
+            random.nextBytes(name);
+            return IdempotencyKey.newBuilder()
+                    .setClientId(ByteString.copyFrom(name))
+                    .setOpens(true)
+                    .build();
+        }
+
+        IdempotencyKey keyOf(WriteWindow.Serial serial) {
+            return IdempotencyKey.newBuilder()
+                    .setClientId(name)
+                    .setSerial(serial.number())
+                    .setAcknowledgedBelow(serial.acknowledgedBelow())
+                    .setSeenRevision(openedAt)
+                    .build();
+        }
     }
 }

@@ -1,19 +1,28 @@
 package io.balsa.client.call;
 
+import static java.util.Comparator.comparingInt;
+
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
 import io.balsa.client.call.CallRequest.Target;
 import io.balsa.client.internal.ClientRuntime;
+import io.balsa.wire.v1.IdempotencyKey;
 import io.grpc.CallOptions;
+import io.grpc.ClientInterceptor;
+import io.grpc.Metadata;
 import io.grpc.Status;
+import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -222,6 +231,75 @@ final class RetryingCall<Q, A> {
             report(Optional.empty());
             endpointSelector.onSuccess(request.target(), endpoint);
             result.complete(message);
+        }
+    }
+
+    /// The latest failure of each member. A call that gives up reports the most informative one:
+    /// "no leader is known" says more than "connection refused".
+    static final class FailedAttempts {
+        private final int members;
+        private final Map<Endpoint, CallFailure> last = new HashMap<>();
+
+        /// The failure of the leader search, which queries all members.
+        private @Nullable CallFailure ofAll;
+
+        /// @param members the number of members to try
+        FailedAttempts(int members) {
+            this.members = members;
+        }
+
+        void add(Endpoint endpoint, CallFailure failure) {
+            last.put(endpoint, failure);
+        }
+
+        void addOfAll(CallFailure failure) {
+            last.clear();
+            ofAll = failure;
+        }
+
+        /// Null if no attempt has failed.
+        @Nullable CallFailure mostInformative() {
+            return last.values().stream().max(comparingInt(FailedAttempts::weight)).orElse(ofAll);
+        }
+
+        /// Whether retrying cannot help on any member.
+        boolean areFinal() {
+            return last.isEmpty()
+                    ? ofAll != null && ofAll.reason() == FailureReason.NOT_A_MEMBER
+                    : last.size() >= members
+                            && last.values().stream()
+                                    .allMatch(failure ->
+                                            failure.reason() == FailureReason.NOT_A_MEMBER);
+        }
+
+        private static int weight(CallFailure failure) {
+            return switch (failure.reason()) {
+                case UNREACHABLE -> 0;
+                case TIMED_OUT -> 1;
+                case NOT_A_MEMBER, STOPPED -> 2;
+                case NOT_LEADER -> 3;
+                default -> 4;
+            };
+        }
+    }
+
+    /// Attaches the session and serial number to an etcd write, in a header that etcd itself
+    /// ignores.
+    static final class SessionHeader {
+        private static final Metadata.Key<IdempotencyKey> ONCE =
+                Metadata.Key.of(
+                        "balsa-once-bin",
+                        ProtoUtils.metadataMarshaller(IdempotencyKey.getDefaultInstance()));
+
+        private SessionHeader() {}
+
+        /// Adds the header to a call.
+        ///
+        /// @param isFirstAttempt whether the write has never been sent before
+        static ClientInterceptor of(IdempotencyKey once, boolean isFirstAttempt) {
+            var headers = new Metadata();
+            headers.put(ONCE, once.toBuilder().setFirstAttempt(isFirstAttempt).build());
+            return MetadataUtils.newAttachHeadersInterceptor(headers);
         }
     }
 }

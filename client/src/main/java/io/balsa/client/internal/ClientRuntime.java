@@ -2,12 +2,17 @@ package io.balsa.client.internal;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.balsa.client.Endpoint;
+import io.grpc.ClientInterceptor;
 import io.grpc.Deadline;
+import io.grpc.ManagedChannel;
 
 import org.jspecify.annotations.Nullable;
 
 import java.lang.System.Logger.Level;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -58,5 +63,22 @@ public interface ClientRuntime {
     /// A gRPC deadline on this runtime's clock.
     default Deadline deadlineAfter(long nanos) {
         return Deadline.after(nanos, NANOSECONDS);
+    }
+
+    /// Replaces a client's sockets: the members run in this process, embedded or simulated.
+    ///
+    /// @param reachesAllMembers false if every channel leads to the same member, which then
+    ///   forwards requests to its peers
+    record InProcessTransport(Connector connector, boolean reachesAllMembers) {
+        /// Opens channels to members in this process.
+        @FunctionalInterface
+        public interface Connector {
+            /// Opens a channel that does not retry calls.
+            ///
+            /// @param interceptors to be applied to every call, the last one first
+            /// @param callbacks the client's threads, on which the listeners of calls may block
+            ManagedChannel connect(
+                    Endpoint member, List<ClientInterceptor> interceptors, Executor callbacks);
+        }
     }
 }

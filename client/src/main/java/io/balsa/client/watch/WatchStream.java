@@ -1,11 +1,18 @@
 package io.balsa.client.watch;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import io.balsa.client.CallFailure;
 import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.GrpcFailures;
 import io.balsa.client.call.SerialExecutor;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.ResponseHeader;
+import io.balsa.wire.etcd.TxnRequest;
+import io.balsa.wire.etcd.TxnResponse;
 import io.balsa.wire.etcd.WatchCancelRequest;
 import io.balsa.wire.etcd.WatchGrpc;
 import io.balsa.wire.etcd.WatchProgressRequest;
@@ -22,8 +29,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /// One gRPC stream to one member. It creates and cancels watchers there, and routes the responses
 /// to their watches.
@@ -339,6 +350,159 @@ final class WatchStream {
                     status.isOk()
                             ? failure(FailureReason.STOPPED, "the member closed the watch")
                             : GrpcFailures.of(status.asException(trailers), endpoint, false));
+        }
+    }
+
+    /// Tells a silent member from one that has no events to send, by calling it every second.
+    ///
+    /// gRPC sends keepalive pings at most every 10 s, and a member that has stopped applying
+    /// entries still acknowledges them. The call is an empty transaction, which needs no
+    /// permission.
+    static final class Heartbeat {
+        static final long INTERVAL_NANOS = SECONDS.toNanos(1);
+
+        private final CallContext callContext;
+        private final SerialExecutor executor;
+        private final Channel member;
+        private final Endpoint endpoint;
+        private boolean isStopped;
+
+        Heartbeat(
+                CallContext callContext,
+                SerialExecutor executor,
+                Channel member,
+                Endpoint endpoint) {
+            this.callContext = callContext;
+            this.executor = executor;
+            this.member = member;
+            this.endpoint = endpoint;
+        }
+
+        /// @param listener receives the failure of each heartbeat; null if the member has responded
+        void start(Consumer<@Nullable CallFailure> listener) {
+            if (isStopped) {
+                return;
+            }
+            var timeout = callContext.options().attemptTimeout().toNanos();
+            var options =
+                    CallOptions.DEFAULT
+                            .withExecutor(executor)
+                            .withDeadline(callContext.runtime().deadlineAfter(timeout));
+            var call = member.newCall(KVGrpc.getTxnMethod(), options);
+            call.start(
+                    new ClientCall.Listener<TxnResponse>() {
+                        @Override
+                        public void onClose(Status status, Metadata trailers) {
+                            if (!isStopped) {
+                                listener.accept(failure(status, trailers));
+                                executor.executeAfter(INTERVAL_NANOS, () -> start(listener));
+                            }
+                        }
+                    },
+                    new Metadata());
+            call.request(1);
+            call.sendMessage(TxnRequest.getDefaultInstance());
+            call.halfClose();
+        }
+
+        void stop() {
+            isStopped = true;
+        }
+
+        /// A member that rejects the call for its load or for the client's login is not silent.
+        private @Nullable CallFailure failure(Status status, Metadata trailers) {
+            if (status.isOk()) {
+                return null;
+            }
+            var failure = GrpcFailures.of(status.asException(trailers), endpoint, false);
+            return switch (failure.reason()) {
+                case OVERLOADED, LOGIN_EXPIRED -> null;
+                case UNSUPPORTED -> failure;
+                default -> failure.reason().isTransient() ? failure : null;
+            };
+        }
+    }
+
+    /// Serves the progress requests of a stream's watches in rounds of one request each.
+    ///
+    /// The protocol knows only the progress of a whole stream. The response to a round goes to the
+    /// watches that had been created before the round began: etcd may send it after a later
+    /// watcher's creation, although it says nothing about that watcher.
+    static final class ProgressRequests {
+        /// etcd drops a request while any watcher of the stream is catching up.
+        private static final long RETRY_NANOS = MILLISECONDS.toNanos(200);
+
+        private final SerialExecutor executor;
+        private final Runnable send;
+        private final Runnable onOverdue;
+        private final Set<Watch> inRound = new LinkedHashSet<>();
+        private final Set<Watch> waiting = new LinkedHashSet<>();
+        private long round;
+        private boolean isInFlight;
+
+        /// @param send sends a progress request
+        /// @param onOverdue runs before a request is repeated
+        ProgressRequests(SerialExecutor executor, Runnable send, Runnable onOverdue) {
+            this.executor = executor;
+            this.send = send;
+            this.onOverdue = onOverdue;
+        }
+
+        /// @param watch the member has created its watcher
+        void add(Watch watch) {
+            waiting.add(watch);
+            beginRound();
+        }
+
+        void remove(Watch watch) {
+            inRound.remove(watch);
+            waiting.remove(watch);
+        }
+
+        void stop() {
+            inRound.clear();
+            waiting.clear();
+        }
+
+        /// A watch that is ahead of the member asks again later.
+        void onResponse(ResponseHeader header) {
+            var served = List.copyOf(inRound);
+            inRound.clear();
+            isInFlight = false;
+            for (var watch : served) {
+                if (!watch.onProgress(header)) {
+                    executor.executeAfter(RETRY_NANOS, watch::wantProgress);
+                } else if (!waiting.contains(watch)) {
+                    watch.onProgressServed();
+                }
+            }
+            beginRound();
+        }
+
+        private void beginRound() {
+            if (!isInFlight && !waiting.isEmpty()) {
+                inRound.addAll(waiting);
+                waiting.clear();
+                isInFlight = true;
+                request(++round);
+            }
+        }
+
+        private void request(long ofRound) {
+            send.run();
+            executor.executeAfter(RETRY_NANOS, () -> retry(ofRound));
+        }
+
+        private void retry(long ofRound) {
+            if (!isInFlight || ofRound != round) {
+                return;
+            }
+            if (inRound.isEmpty() && waiting.isEmpty()) {
+                isInFlight = false;
+            } else {
+                onOverdue.run();
+                request(ofRound);
+            }
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.client.CallFailure;
 import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
+import io.balsa.client.call.RetryingCall.FailedAttempts;
 
 import org.junit.jupiter.api.Test;
 

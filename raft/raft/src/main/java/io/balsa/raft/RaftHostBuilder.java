@@ -1,9 +1,9 @@
 package io.balsa.raft;
 
 import io.balsa.raft.core.ProtocolOptions;
-import io.balsa.raft.host.HostDisk;
-import io.balsa.raft.host.HostOptions;
 import io.balsa.raft.host.HostSetup;
+import io.balsa.raft.host.HostSetup.HostDisk;
+import io.balsa.raft.host.HostSetup.HostOptions;
 import io.balsa.raft.host.MemberAddresses;
 import io.balsa.raft.host.ReplicaIds;
 import io.balsa.raft.host.RunningHost;
@@ -12,7 +12,7 @@ import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.shared.SharedLog;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.SnapshotPolicy;
+import io.balsa.raft.node.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.transport.socket.SocketTransport;
 

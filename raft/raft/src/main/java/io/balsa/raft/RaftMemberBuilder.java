@@ -14,7 +14,7 @@ import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.Node;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.SnapshotPolicy;
+import io.balsa.raft.node.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.ExecutorRuntime;

@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
+import java.security.KeyManagementException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
+import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.SignatureException;
 import java.security.cert.CertificateException;
@@ -26,6 +28,11 @@ import java.util.List;
 
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLContextSpi;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLServerSocketFactory;
+import javax.net.ssl.SSLSessionContext;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
 /// TLS files that were loaded and validated.
@@ -173,6 +180,74 @@ record LoadedCredentials(
             return false;
         } catch (GeneralSecurityException broken) {
             throw new IllegalStateException("this JVM does not support " + algorithm, broken);
+        }
+    }
+
+    /// Gives each engine a context of its own, so that no session is resumed, and every handshake
+    /// verifies the other side's certificate.
+    ///
+    /// The JDK resumes a session without asking the trust manager, also after the certificate has
+    /// expired, and can turn resumption off only for a whole JVM.
+    static final class NonResumingContext extends SSLContextSpi {
+        private final KeyManager @Nullable [] keys;
+        private final TrustManager[] trust;
+        private final SecureRandom random = new SecureRandom();
+
+        private NonResumingContext(KeyManager @Nullable [] keys, TrustManager[] trust) {
+            this.keys = keys;
+            this.trust = trust;
+        }
+
+        static SSLContext of(KeyManager @Nullable [] keys, TrustManager[] trust) {
+            var contexts = new NonResumingContext(keys, trust);
+            var sample = contexts.fresh();
+            return new SSLContext(contexts, sample.getProvider(), sample.getProtocol()) {};
+        }
+
+        private SSLContext fresh() {
+            try {
+                var context = SSLContext.getInstance("TLS");
+                context.init(keys, trust, random);
+                return context;
+            } catch (GeneralSecurityException broken) {
+                throw new IllegalStateException("this JVM does not support TLS", broken);
+            }
+        }
+
+        @Override
+        protected void engineInit(KeyManager[] keys, TrustManager[] trust, SecureRandom random)
+                throws KeyManagementException {
+            throw new KeyManagementException("already initialized");
+        }
+
+        @Override
+        protected SSLEngine engineCreateSSLEngine() {
+            return fresh().createSSLEngine();
+        }
+
+        @Override
+        protected SSLEngine engineCreateSSLEngine(String host, int port) {
+            return fresh().createSSLEngine(host, port);
+        }
+
+        @Override
+        protected SSLSocketFactory engineGetSocketFactory() {
+            return fresh().getSocketFactory();
+        }
+
+        @Override
+        protected SSLServerSocketFactory engineGetServerSocketFactory() {
+            return fresh().getServerSocketFactory();
+        }
+
+        @Override
+        protected SSLSessionContext engineGetServerSessionContext() {
+            return fresh().getServerSessionContext();
+        }
+
+        @Override
+        protected SSLSessionContext engineGetClientSessionContext() {
+            return fresh().getClientSessionContext();
         }
     }
 }

@@ -2,7 +2,26 @@ package io.balsa.tls;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.ASN1Sequence;
+import org.bouncycastle.asn1.DERNull;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.sec.ECPrivateKey;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
+import org.bouncycastle.crypto.params.AsymmetricKeyParameter;
+import org.bouncycastle.crypto.params.ECPrivateKeyParameters;
+import org.bouncycastle.crypto.params.ECPublicKeyParameters;
+import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
+import org.bouncycastle.crypto.params.RSAKeyParameters;
+import org.bouncycastle.crypto.params.RSAPrivateCrtKeyParameters;
+import org.bouncycastle.crypto.util.PrivateKeyFactory;
+import org.bouncycastle.crypto.util.SubjectPublicKeyInfoFactory;
+
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.NoSuchAlgorithmException;
@@ -162,5 +181,77 @@ public final class Pem {
     private static InvalidKeySpecException unusable(Exception cause) {
         return new InvalidKeySpecException(
                 "is not an RSA, EC or Ed25519 key, or is corrupt: generate a new one", cause);
+    }
+
+    /// Derives public keys from private ones, which the JDK cannot do. Like [TraditionalKeys], it
+    /// is a class of its own, so that Bouncy Castle is loaded only when it is needed.
+    static final class PublicKeys {
+        private PublicKeys() {}
+
+        /// The public key, in X.509's format.
+        ///
+        /// @throws IllegalArgumentException if the private key is corrupt or of an unknown type
+        static byte[] derive(byte[] pkcs8) {
+            try {
+                var key = derive(PrivateKeyFactory.createKey(pkcs8));
+                return SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(key).getEncoded();
+            } catch (IOException corrupt) {
+                throw new IllegalArgumentException(corrupt);
+            }
+        }
+
+        private static AsymmetricKeyParameter derive(AsymmetricKeyParameter key) {
+            if (key instanceof RSAPrivateCrtKeyParameters rsa) {
+                return new RSAKeyParameters(false, rsa.getModulus(), rsa.getPublicExponent());
+            }
+            if (key instanceof ECPrivateKeyParameters ec) {
+                var curve = ec.getParameters();
+                return new ECPublicKeyParameters(curve.getG().multiply(ec.getD()), curve);
+            }
+            if (key instanceof Ed25519PrivateKeyParameters edwards) {
+                return edwards.generatePublicKey();
+            }
+            throw new IllegalArgumentException("unknown type of key");
+        }
+    }
+
+    /// Converts keys in PKCS #1 and SEC 1, which kubeadm and cfssl write, to the formats that the
+    /// JDK reads. Invalid input causes an [IllegalArgumentException].
+    ///
+    /// It is a class of its own so that Bouncy Castle is loaded only when such a key is met. No
+    /// provider is registered, and all cryptography remains the JDK's.
+    static final class TraditionalKeys {
+        private static final AlgorithmIdentifier RSA =
+                new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE);
+
+        private TraditionalKeys() {}
+
+        /// @param der a private key in PKCS #1 or SEC 1
+        static byte[] toPkcs8(byte[] der) {
+            try {
+                var key = ASN1Sequence.getInstance(der);
+                return new PrivateKeyInfo(algorithm(key), key).getEncoded();
+            } catch (IOException | RuntimeException corrupt) {
+                throw new IllegalArgumentException(corrupt);
+            }
+        }
+
+        /// After the version, SEC 1 has an octet string and PKCS #1 an integer.
+        private static AlgorithmIdentifier algorithm(ASN1Sequence key) {
+            if (key.getObjectAt(1) instanceof ASN1OctetString) {
+                var curve = ECPrivateKey.getInstance(key).getParametersObject();
+                return new AlgorithmIdentifier(X9ObjectIdentifiers.id_ecPublicKey, curve);
+            }
+            return RSA;
+        }
+
+        /// @param der a public key in PKCS #1
+        static byte[] toX509(byte[] der) {
+            try {
+                return new SubjectPublicKeyInfo(RSA, der).getEncoded();
+            } catch (IOException corrupt) {
+                throw new IllegalArgumentException(corrupt);
+            }
+        }
     }
 }

@@ -4,7 +4,7 @@ import io.balsa.raft.RaftState;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.metrics.RaftCounters;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.service.debug.Diagnostics;
+import io.balsa.server.service.debug.DebugRequests.Diagnostics;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.startup.OpenPorts;
 import io.balsa.server.startup.ProcessMachine;

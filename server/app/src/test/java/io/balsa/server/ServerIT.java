@@ -10,7 +10,7 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.config.ConfigReader;
-import io.balsa.server.service.debug.Diagnostics;
+import io.balsa.server.service.debug.DebugRequests.Diagnostics;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.startup.OpenPorts;
 import io.balsa.server.startup.StartException;

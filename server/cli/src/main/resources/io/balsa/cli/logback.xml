@@ -9,7 +9,7 @@
   </appender>
   <logger name="audit" level="${balsa.log.audit:-OFF}" />
   <!-- An operator who sends SIGHUP sees the outcome at every level. -->
-  <logger name="io.balsa.cli.serve.ConfigReload" level="INFO" />
+  <logger name="io.balsa.cli.serve.ForegroundMember$ConfigReload" level="INFO" />
   <logger name="io.grpc" level="WARN" />
   <logger name="io.netty" level="WARN" />
   <!-- Warns on machines, and in containers, that have no network but loopback. -->

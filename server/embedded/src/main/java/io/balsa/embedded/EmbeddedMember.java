@@ -4,7 +4,7 @@ import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.Endpoint;
 import io.balsa.client.call.Clients;
-import io.balsa.client.internal.InProcessTransport;
+import io.balsa.client.internal.ClientRuntime.InProcessTransport;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;

@@ -1,7 +1,7 @@
 package io.balsa.s3;
 
 import io.balsa.s3.S3Provider.Location;
-import io.balsa.server.service.backup.archive.DamagedObjectException;
+import io.balsa.server.service.backup.archive.Archive.DamagedObjectException;
 import io.balsa.server.service.backup.archive.ObjectStore;
 
 import org.jspecify.annotations.Nullable;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.model.MemberId;
-import io.balsa.server.service.backup.snapshot.Progress;
-import io.balsa.server.service.time.RevisionBump;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
+import io.balsa.server.service.time.TimeMarker.RevisionBump;
 import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;

@@ -8,10 +8,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 
 import io.balsa.server.config.Settings;
-import io.balsa.server.net.http.HttpConnection;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpRequest;
+import io.balsa.server.net.http.HttpRequest.HttpConnection;
 import io.balsa.server.net.http.HttpTarget;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.simulator.cluster.SimulatedServer;

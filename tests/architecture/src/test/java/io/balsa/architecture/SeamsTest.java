@@ -32,7 +32,7 @@ class SeamsTest {
             Set.of("currentThread", "interrupt", "interrupted", "getName", "getStackTrace");
 
     /// Part of the real disk: zero-fills the next file in the background.
-    private static final String PREALLOCATION = "io.balsa.raft.log.disk.PreallocatedFile";
+    private static final String PREALLOCATION = "io.balsa.raft.log.disk.FileDisk.PreallocatedFile";
 
     @Test
     void onlyRuntimesReadClocksAndStartThreads() {
@@ -72,9 +72,9 @@ class SeamsTest {
                                 "io.balsa.raft.log.disk.FileDisk",
                                 PREALLOCATION,
                                 "io.balsa.raft.log.disk.DirectFile",
-                                "io.balsa.raft.log.disk.LazyDisk",
+                                "io.balsa.raft.log.disk.DataDirectory.LazyDisk",
                                 "io.balsa.raft.log.disk.DataDirectory",
-                                "io.balsa.raft.log.disk.DirectoryLock",
+                                "io.balsa.raft.log.disk.DataDirectory.DirectoryLock",
                                 "io.balsa.raft.log.disk.WindowsDisk",
                                 // The files of the application, which are real in the simulator
                                 // too.

@@ -5,6 +5,7 @@ import io.balsa.raft.StateMachines;
 import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Timing;
+import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
@@ -18,6 +19,7 @@ import io.balsa.raft.node.runtime.OpenResources;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 
@@ -88,4 +90,40 @@ public record HostSetup<R>(
             PeerTransport transport,
             SplittableRandom random,
             OpenResources resources) {}
+
+    /// The directories of a host. The simulator replaces them.
+    public interface HostDisk {
+        /// The files of a directory, which is created at the latest with its first file.
+        Disk directory(String name) throws IOException;
+
+        /// Durably deletes a directory, if it exists.
+        void delete(String name) throws IOException;
+
+        /// The path of a directory that its user creates. [#delete] deletes it too.
+        Path path(String name) throws IOException;
+    }
+
+    /// The limits and the behavior of a host as a whole: see [RaftHostBuilder].
+    ///
+    /// @param electionsMax the maximum number of groups that campaign at the same time
+    public record HostOptions(
+            long memoryBytesMax,
+            long logBytesMax,
+            int groupsMax,
+            int electionsMax,
+            boolean balancesLeaders) {
+        public static final HostOptions DEFAULT =
+                new HostOptions(
+                        Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 4),
+                        4L << 30,
+                        100_000,
+                        64,
+                        true);
+
+        public HostOptions {
+            if (memoryBytesMax <= 0 || logBytesMax <= 0 || groupsMax <= 0 || electionsMax <= 0) {
+                throw new IllegalArgumentException("every limit must be positive");
+            }
+        }
+    }
 }

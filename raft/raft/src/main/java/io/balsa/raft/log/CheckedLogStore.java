@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /// Checks that a [LogStore] and its user honor the contract. A violation is a [ContractViolation]
@@ -357,6 +358,38 @@ public final class CheckedLogStore implements LogStore {
                 termStarts.stream().filter(start -> start.index() > next).forEach(starts::add);
             }
             return new LogExtent(entry, List.copyOf(starts), lastIndex, losses + 1);
+        }
+    }
+
+    /// Detects two threads that use an object at the same time, where its contract allows only one.
+    public static final class ConcurrentUseCheck {
+        private final AtomicReference<@Nullable Thread> inside = new AtomicReference<>();
+        private final String contract;
+        private final String rule;
+
+        /// @param contract the contract that contains the rule
+        /// @param rule the rule, as a sentence
+        public ConcurrentUseCheck(String contract, String rule) {
+            this.contract = contract;
+            this.rule = rule;
+        }
+
+        /// Begins a use. [#leave()] must follow in any case.
+        ///
+        /// @throws ContractViolation when another thread is using the object
+        public void enter() {
+            var other = inside.compareAndExchange(null, Thread.currentThread());
+            if (other != null) {
+                throw new ContractViolation(
+                        contract,
+                        rule,
+                        "%s entered while %s was inside"
+                                .formatted(Thread.currentThread().getName(), other.getName()));
+            }
+        }
+
+        public void leave() {
+            inside.set(null);
         }
     }
 }

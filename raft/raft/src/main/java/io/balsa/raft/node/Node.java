@@ -7,11 +7,15 @@ import io.balsa.raft.RaftMember;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.RequestId;
 import io.balsa.raft.RequestOptions;
+import io.balsa.raft.RuntimeSwitches;
 import io.balsa.raft.Subscription;
+import io.balsa.raft.core.Event;
+import io.balsa.raft.core.Switches;
 import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.node.loop.Inbox.OperatorRequest;
 import io.balsa.raft.node.loop.RequestAdmission;
 import io.balsa.raft.node.loop.RunningMember;
 import io.balsa.raft.node.machine.Machine;
@@ -251,5 +255,46 @@ public final class Node<R> implements RaftMember<R> {
     @Override
     public void close() {
         runningMember.close();
+    }
+
+    /// The [RuntimeSwitches] of a [Node].
+    public static final class NodeSwitches implements RuntimeSwitches {
+        private final RunningMember<?> runningMember;
+        private final OperatorRequest order;
+        private volatile Switches switches = Switches.ON;
+
+        NodeSwitches(RunningMember<?> runningMember) {
+            this.runningMember = runningMember;
+            order =
+                    new OperatorRequest(
+                            runningMember.inbox(), () -> new Event.SwitchesSet(switches));
+        }
+
+        @Override
+        public synchronized void elect(boolean isOn) {
+            set(new Switches(isOn, switches.heartbeat(), switches.promote()));
+        }
+
+        @Override
+        public synchronized void heartbeat(boolean isOn) {
+            set(new Switches(switches.elect(), isOn, switches.promote()));
+        }
+
+        @Override
+        public synchronized void promote(boolean isOn) {
+            if (isOn != switches.promote()) {
+                set(new Switches(switches.elect(), switches.heartbeat(), isOn));
+            }
+        }
+
+        @Override
+        public void stages(boolean isOn) {
+            runningMember.measureStages(isOn);
+        }
+
+        private void set(Switches switches) {
+            this.switches = switches;
+            order.submit();
+        }
     }
 }

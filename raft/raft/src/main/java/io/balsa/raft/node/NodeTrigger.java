@@ -4,7 +4,7 @@ import io.balsa.raft.Trigger;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.loop.OperatorRequest;
+import io.balsa.raft.node.loop.Inbox.OperatorRequest;
 import io.balsa.raft.node.loop.RunningMember;
 import io.balsa.raft.node.runtime.Callbacks;
 import io.balsa.raft.spi.StateFiles;

@@ -4,6 +4,8 @@ import io.balsa.tls.Credentials;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.concurrent.TimeUnit;
+
 /// The options of a transport.
 ///
 /// @param limits its limits
@@ -46,5 +48,77 @@ public record TransportOptions(
     /// A copy with a shared secret.
     public TransportOptions with(SharedSecret secret) {
         return new TransportOptions(limits, timing, credentials, secret, applicationVersion);
+    }
+
+    /// Limits for frames, queues and connections.
+    ///
+    /// @param frameBytesTarget the size at which a batch of messages is sent as a frame; a larger
+    ///   message is sent alone
+    /// @param frameBytesMax the maximum frame size, sent or received; must be the same on all
+    ///   members and larger than any entry
+    /// @param queuedMessagesMax the maximum number of messages queued for one member
+    /// @param queuedBytesMax the maximum payload bytes queued for one member
+    /// @param connectionsMax the maximum number of inbound connections
+    public record TransportLimits(
+            int frameBytesTarget,
+            int frameBytesMax,
+            int queuedMessagesMax,
+            long queuedBytesMax,
+            int connectionsMax) {
+
+        public static final TransportLimits DEFAULT =
+                new TransportLimits(256 << 10, 16 << 20, 16_384, 64L << 20, 256);
+
+        private static final int FRAME_BYTES_LIMIT = 512 << 20;
+
+        public TransportLimits {
+            if (frameBytesTarget <= 0
+                    || frameBytesMax < frameBytesTarget
+                    || frameBytesMax > FRAME_BYTES_LIMIT
+                    || queuedMessagesMax <= 0
+                    || queuedBytesMax <= 0
+                    || connectionsMax <= 0) {
+                throw new IllegalArgumentException(
+                        "limits must be positive, frameBytesTarget at most frameBytesMax,"
+                                + " and frameBytesMax at most "
+                                + FRAME_BYTES_LIMIT);
+            }
+        }
+    }
+
+    /// The timeouts of a transport, in nanoseconds.
+    ///
+    /// @param connectNanos the timeout for connecting to a member, including the handshake. With
+    ///   TLS, the handshakes may take four times as long
+    /// @param pingNanos the interval between pings to a connected member
+    /// @param pingsMissedMax the number of ping intervals without a response after which a
+    ///   connection is closed
+    /// @param backoffMinNanos the initial reconnection backoff
+    /// @param backoffMaxNanos the maximum reconnection backoff
+    public record TransportTiming(
+            long connectNanos,
+            long pingNanos,
+            int pingsMissedMax,
+            long backoffMinNanos,
+            long backoffMaxNanos) {
+
+        public static final TransportTiming DEFAULT =
+                new TransportTiming(millis(3_000), millis(500), 4, millis(50), millis(2_000));
+
+        public TransportTiming {
+            if (connectNanos <= 0
+                    || pingNanos <= 0
+                    || pingsMissedMax <= 0
+                    || backoffMinNanos <= 0
+                    || backoffMaxNanos < backoffMinNanos) {
+                throw new IllegalArgumentException(
+                        "durations must be positive, and the minimum backoff must not"
+                                + " exceed the maximum");
+            }
+        }
+
+        private static long millis(long millis) {
+            return TimeUnit.MILLISECONDS.toNanos(millis);
+        }
     }
 }

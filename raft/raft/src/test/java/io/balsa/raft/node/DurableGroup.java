@@ -16,6 +16,7 @@ import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.ThreadRuntime;
 

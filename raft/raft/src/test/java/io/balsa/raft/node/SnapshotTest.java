@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.raft.RaftException;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.node.SnapshotOptions.SnapshotPolicy;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -10,6 +10,8 @@ import io.balsa.raft.RaftState.SnapshotTransfer;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.node.PeerMessage.Block;
+import io.balsa.raft.node.SnapshotOptions.SnapshotPolicy;
+import io.balsa.raft.node.SnapshotOptions.SnapshotTransferLimits;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -1,25 +1,47 @@
 package io.balsa.raft.grpc;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
 import io.balsa.raft.transport.PeerAddress;
+import io.balsa.raft.transport.PrintableText;
+import io.balsa.raft.transport.protocol.CloseReason;
 import io.balsa.raft.transport.protocol.ConnectionPreface;
+import io.balsa.raft.transport.protocol.Disconnect;
 import io.balsa.raft.transport.protocol.InboundStreams;
+import io.balsa.raft.transport.protocol.InboundStreams.InboundStream;
+import io.balsa.raft.transport.protocol.OutboundFrame;
 import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.raft.transport.protocol.TrafficKind;
 import io.balsa.raft.transport.protocol.TransportProtocol;
+import io.balsa.raft.transport.protocol.TransportProtocol.FrameStream;
 import io.balsa.raft.transport.protocol.TransportProtocol.OutboundStream;
+import io.balsa.raft.transport.protocol.TransportProtocol.StreamListener;
+import io.balsa.tls.TlsFailures;
 import io.balsa.tls.netty.NettyTls;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
 import io.grpc.DecompressorRegistry;
+import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /// Frames over gRPC. Each stream is one long-lived call.
@@ -154,6 +176,172 @@ public final class GrpcProtocol implements TransportProtocol {
                 server.shutdownNow();
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /// A call from another member. Runs on the event loop only.
+    static final class InboundCall extends ServerCall.Listener<byte[]> implements FrameStream {
+        private final ServerCall<byte[], OutboundFrame> call;
+        private final InboundStream inbound;
+        private boolean isClosed;
+
+        InboundCall(ServerCall<byte[], OutboundFrame> call, InboundStreams inboundStreams) {
+            this.call = call;
+            var address = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+            this.inbound =
+                    inboundStreams.receive(this, requireNonNullElse(address, "an unknown address"));
+            call.sendHeaders(new Metadata());
+            call.request(1);
+        }
+
+        @Override
+        public void onMessage(byte[] bytes) {
+            if (!isClosed) {
+                inbound.onFrame(bytes);
+                call.request(1);
+            }
+        }
+
+        @Override
+        public boolean isReady() {
+            return call.isReady();
+        }
+
+        @Override
+        public void write(OutboundFrame frame) {
+            call.sendMessage(frame);
+        }
+
+        @Override
+        public void close(CloseReason closeReason, String why) {
+            isClosed = true;
+            var trailers = new Metadata();
+            if (closeReason == CloseReason.UNAVAILABLE) {
+                trailers.put(ConnectMethod.UNAVAILABLE, "true");
+            }
+            call.close(status(closeReason).withDescription(why), trailers);
+        }
+
+        private static Status status(CloseReason closeReason) {
+            return switch (closeReason) {
+                case DONE -> Status.OK;
+                case HANDSHAKE_TIMEOUT -> Status.DEADLINE_EXCEEDED;
+                case HANDSHAKE_REJECTED -> Status.FAILED_PRECONDITION;
+                case MALFORMED -> Status.INVALID_ARGUMENT;
+                case OVERSIZE, NOT_READING -> Status.RESOURCE_EXHAUSTED;
+                case REPLACED -> Status.ABORTED;
+                case UNAVAILABLE -> Status.UNAVAILABLE;
+            };
+        }
+
+        @Override
+        public void onHalfClose() {
+            inbound.close(CloseReason.DONE, "");
+        }
+
+        @Override
+        public void onCancel() {
+            isClosed = true;
+            inbound.onEnd();
+        }
+
+        @Override
+        public void onComplete() {
+            isClosed = true;
+            inbound.onEnd();
+        }
+    }
+
+    /// A call to another member. Runs on the event loop only.
+    static final class OutboundCall extends ClientCall.Listener<byte[]> implements OutboundStream {
+        private final ManagedChannel channel;
+        private final ClientCall<OutboundFrame, byte[]> call;
+        private final EventLoop loop;
+        private @Nullable StreamListener listener;
+        private boolean isClosed;
+
+        OutboundCall(ManagedChannel channel, EventLoop loop) {
+            this.channel = channel;
+            this.call = channel.newCall(ConnectMethod.CLIENT, CallOptions.DEFAULT);
+            this.loop = loop;
+        }
+
+        @Override
+        public void open(StreamListener listener) {
+            this.listener = listener;
+            call.start(this, new Metadata());
+            call.request(1);
+        }
+
+        @Override
+        public boolean isReady() {
+            return call.isReady();
+        }
+
+        @Override
+        public void write(OutboundFrame frame) {
+            call.sendMessage(frame);
+        }
+
+        @Override
+        public void onMessage(byte[] bytes) {
+            confined(() -> {
+                if (!isClosed) {
+                    owner().onFrame(bytes);
+                    call.request(1);
+                }
+            });
+        }
+
+        @Override
+        public void onReady() {
+            confined(() -> owner().onReady());
+        }
+
+        @Override
+        public void onClose(Status status, Metadata trailers) {
+            confined(() -> owner().onClosed(disconnect(status, trailers)));
+        }
+
+        private StreamListener owner() {
+            return requireNonNull(listener);
+        }
+
+        @Override
+        public void close(CloseReason closeReason, String why) {
+            isClosed = true;
+            call.cancel(why, null);
+            channel.shutdownNow();
+        }
+
+        /// gRPC does not guarantee that it calls on the event loop.
+        private void confined(Runnable task) {
+            if (loop.inEventLoop()) {
+                task.run();
+                return;
+            }
+            try {
+                loop.execute(task);
+            } catch (RejectedExecutionException ignored) {
+                // The transport was closed.
+            }
+        }
+
+        private static Disconnect disconnect(Status status, Metadata trailers) {
+            var cause = status.getCause();
+            if (cause != null
+                    && (cause.getMessage() != null || TlsFailures.explain(cause).isPresent())) {
+                var failure = Disconnect.of(cause);
+                return new Disconnect(failure.kind(), PrintableText.brief(failure.reason()));
+            }
+            var reason =
+                    PrintableText.brief(
+                            Objects.requireNonNullElse(
+                                    status.getDescription(), status.getCode().toString()));
+            var isUnavailable = trailers.containsKey(ConnectMethod.UNAVAILABLE);
+            return status.getCode() == Status.Code.UNAVAILABLE && !isUnavailable
+                    ? Disconnect.network(reason)
+                    : Disconnect.announced(isUnavailable, reason);
         }
     }
 }

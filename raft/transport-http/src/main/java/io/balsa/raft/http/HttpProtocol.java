@@ -1,12 +1,17 @@
 package io.balsa.raft.http;
 
+import io.balsa.raft.transport.protocol.ConnectionPreface;
 import io.balsa.raft.transport.protocol.InboundStreams;
+import io.balsa.raft.transport.protocol.InboundStreams.ProtocolDetector;
 import io.balsa.raft.transport.protocol.ListeningSocket;
 import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.raft.transport.protocol.TrafficKind;
 import io.balsa.raft.transport.protocol.TransportProtocol;
 import io.balsa.tls.netty.NettyTls;
+import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpResponseEncoder;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -53,5 +58,46 @@ public final class HttpProtocol implements TransportProtocol {
     public OutboundStream dial(
             InetSocketAddress address, TrafficKind traffic, SocketSettings sockets) {
         return new OutboundRequests(address, traffic, sockets);
+    }
+
+    /// Accepts every connection that begins with an HTTP method, so that errors can be reported in
+    /// HTTP.
+    static final class HttpDetector implements ProtocolDetector {
+        @Override
+        public Verdict detect(ByteBuf received) {
+            var verdict = ConnectionPreface.HTTP.detectMember(received);
+            if (verdict != null) {
+                return verdict;
+            }
+            var first = received.getByte(received.readerIndex());
+            return first >= 'A' && first <= 'Z'
+                    ? new Verdict.Accepted()
+                    : ConnectionPreface.HTTP.detect(received);
+        }
+    }
+
+    /// The path for each kind of traffic.
+    static final class RequestPaths {
+        /// A binary protobuf frame, as described in `transport.proto`.
+        static final String CONTENT_TYPE = "application/vnd.balsa.raft-frame";
+
+        private RequestPaths() {}
+
+        static String path(TrafficKind traffic) {
+            return switch (traffic) {
+                case LEADERSHIP -> "/raft/vote";
+                case REPLICATION -> "/raft/append";
+                case SNAPSHOT -> "/raft/snapshot";
+            };
+        }
+
+        static @Nullable TrafficKind traffic(String path) {
+            for (var traffic : TrafficKind.values()) {
+                if (path(traffic).equals(path)) {
+                    return traffic;
+                }
+            }
+            return null;
+        }
     }
 }

@@ -4,14 +4,15 @@ import static io.netty.handler.codec.http.HttpVersion.HTTP_1_1;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.raft.http.HttpProtocol.RequestPaths;
 import io.balsa.raft.transport.protocol.CloseReason;
-import io.balsa.raft.transport.protocol.FrameStream;
 import io.balsa.raft.transport.protocol.GracefulClose;
 import io.balsa.raft.transport.protocol.InboundFrame;
-import io.balsa.raft.transport.protocol.InboundStream;
 import io.balsa.raft.transport.protocol.InboundStreams;
+import io.balsa.raft.transport.protocol.InboundStreams.InboundStream;
 import io.balsa.raft.transport.protocol.OutboundFrame;
 import io.balsa.raft.transport.protocol.TrafficKind;
+import io.balsa.raft.transport.protocol.TransportProtocol.FrameStream;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

@@ -4,6 +4,7 @@ import static io.netty.handler.codec.http.HttpVersion.HTTP_1_1;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.raft.http.HttpProtocol.RequestPaths;
 import io.balsa.raft.transport.PrintableText;
 import io.balsa.raft.transport.protocol.CloseReason;
 import io.balsa.raft.transport.protocol.Disconnect;

@@ -6,13 +6,18 @@ import static io.netty.handler.codec.http.DefaultHttpHeadersFactory.trailersFact
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.DecoderResult;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpHeadersFactory;
 import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.util.ByteProcessor;
 
 import org.jspecify.annotations.Nullable;
@@ -186,5 +191,38 @@ public final class RequestDecoder extends HttpRequestDecoder {
     private static HttpRequest failed(HttpRequest request, String why) {
         request.setDecoderResult(DecoderResult.failure(new IllegalArgumentException(why)));
         return request;
+    }
+
+    /// The headers of a request, at most [#COUNT_MAX]. A short header takes thirty times its size
+    /// in memory.
+    static final class LimitedHeaders extends DefaultHttpHeaders {
+        private static final int COUNT_MAX = 100;
+
+        private LimitedHeaders(DefaultHttpHeadersFactory defaults) {
+            super(defaults.getNameValidator(), defaults.getValueValidator());
+        }
+
+        @Override
+        public HttpHeaders add(CharSequence name, Object value) {
+            if (size() >= COUNT_MAX) {
+                throw new TooLongHttpHeaderException("more than %d headers".formatted(COUNT_MAX));
+            }
+            return super.add(name, value);
+        }
+
+        /// Creates them for a decoder.
+        ///
+        /// @param defaults validates header names and values
+        record Factory(DefaultHttpHeadersFactory defaults) implements HttpHeadersFactory {
+            @Override
+            public HttpHeaders newHeaders() {
+                return new LimitedHeaders(defaults);
+            }
+
+            @Override
+            public HttpHeaders newEmptyHeaders() {
+                return new LimitedHeaders(defaults);
+            }
+        }
     }
 }

@@ -10,9 +10,9 @@ import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.testkit.network.Mailbox;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.PeerAddress;
-import io.balsa.raft.transport.TransportLimits;
 import io.balsa.raft.transport.TransportOptions;
-import io.balsa.raft.transport.TransportTiming;
+import io.balsa.raft.transport.TransportOptions.TransportLimits;
+import io.balsa.raft.transport.TransportOptions.TransportTiming;
 
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -6,9 +6,9 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.network.LoopbackNetwork;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.PeerAddress;
-import io.balsa.raft.transport.TransportLimits;
 import io.balsa.raft.transport.TransportOptions;
-import io.balsa.raft.transport.TransportTiming;
+import io.balsa.raft.transport.TransportOptions.TransportLimits;
+import io.balsa.raft.transport.TransportOptions.TransportTiming;
 import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.tls.Credentials;
 

@@ -3,18 +3,26 @@ package io.balsa.server.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.net.http.BadRequest;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http.Json;
+import io.balsa.server.service.codec.Sha256;
+import io.balsa.server.service.pipeline.Request;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +32,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 
 /// Serves the console's files under `/console/`.
 ///
@@ -224,5 +233,92 @@ public final class ConsoleRoutes {
                 .with("x-frame-options", "DENY")
                 .with("referrer-policy", "no-referrer")
                 .with("cross-origin-opener-policy", "same-origin");
+    }
+
+    /// A console file in memory, both plain and gzipped.
+    ///
+    /// @param tag the entity tag, which changes with the content (RFC 9110 §8.8.3)
+    record ConsoleFile(String contentType, String tag, ByteBuffer plain, ByteBuffer compressed) {
+        private static final int TAG_BYTES = 12;
+
+        static ConsoleFile of(String contentType, byte[] content) {
+            return new ConsoleFile(
+                    contentType,
+                    tag(content),
+                    ByteBuffer.wrap(content),
+                    ByteBuffer.wrap(compressed(content)));
+        }
+
+        /// @param isImmutable whether the browser may cache it indefinitely instead of revalidating
+        ///   it
+        HttpResponse response(HttpRequest request, boolean isImmutable) {
+            var takesCompressed = request.header("accept-encoding").orElse("").contains("gzip");
+            var body = takesCompressed ? compressed : plain;
+            // Each encoding needs its own entity tag.
+            var ownTag = takesCompressed ? "\"%s-gzip\"".formatted(tag) : "\"%s\"".formatted(tag);
+            var caching = isImmutable ? "max-age=31536000, immutable" : "no-cache";
+            var headers =
+                    Map.of("etag", ownTag, "cache-control", caching, "vary", "accept-encoding");
+            if (request.header("if-none-match").orElse("").contains(ownTag)) {
+                return new HttpResponse(304, headers, ByteBuffer.allocate(0));
+            }
+            var response = new HttpResponse(200, headers, body).with("content-type", contentType);
+            return takesCompressed ? response.with("content-encoding", "gzip") : response;
+        }
+
+        static String tag(byte[] content) {
+            return HexFormat.of().formatHex(Sha256.digest().digest(content), 0, TAG_BYTES);
+        }
+
+        private static byte[] compressed(byte[] content) {
+            var compressed = new ByteArrayOutputStream();
+            try (var out = new GZIPOutputStream(compressed)) {
+                out.write(content);
+            } catch (IOException impossible) {
+                throw new UncheckedIOException(impossible);
+            }
+            return compressed.toByteArray();
+        }
+    }
+
+    /// What the web console offers.
+    public enum ConsoleMode {
+        ON,
+        /// Shows everything but offers no changes. This is a convenience, not a protection: the
+        /// APIs still allow whatever a user's roles permit.
+        READ_ONLY,
+        /// There is no console.
+        OFF
+    }
+
+    /// `POST /console/toml` with `{"text":"…"}`: validates TOML for the editor, with the parser
+    /// that reads the configuration. The response is `{}`, or `{"problem":"…","line":3}`.
+    static final class TomlCheck implements HttpApi.Route {
+        /// The parser's time and memory grow with the text.
+        private static final int CHARACTERS_MAX = 64 << 10;
+
+        @Override
+        public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
+            var fields = Json.fields(request.body());
+            var text = fields.text("text");
+            fields.finish();
+            if (text.length() > CHARACTERS_MAX) {
+                throw new BadRequest(
+                        "\"text\" is limited to %d characters".formatted(CHARACTERS_MAX));
+            }
+            return Request.of(
+                    call -> call.compute(() -> Json.response(200, body -> check(text, body))));
+        }
+
+        private static void check(String text, ObjectNode body) {
+            try {
+                var _ = new TomlMapper().readTree(text);
+            } catch (JsonProcessingException invalid) {
+                body.put("problem", invalid.getOriginalMessage());
+                if (invalid.getLocation() != null) {
+                    body.put("line", invalid.getLocation().getLineNr());
+                }
+            }
+        }
     }
 }

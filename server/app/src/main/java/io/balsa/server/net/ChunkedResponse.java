@@ -2,7 +2,7 @@ package io.balsa.server.net;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.balsa.server.net.http.StreamedBody;
+import io.balsa.server.net.http.HttpResponse.StreamedBody;
 import io.balsa.server.service.memory.MemoryBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

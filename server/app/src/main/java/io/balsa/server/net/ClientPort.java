@@ -11,7 +11,7 @@ import io.balsa.server.net.http2.Http2Handler;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.service.memory.Ledger;
-import io.balsa.server.service.request.CallClassifier;
+import io.balsa.server.service.request.RequestMemory.CallClassifier;
 import io.balsa.tls.netty.NettyTls;
 import io.grpc.BindableService;
 import io.netty.bootstrap.ServerBootstrap;

@@ -9,12 +9,13 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.http.RequestDecoder;
 import io.balsa.raft.transport.RateLimitedLog;
+import io.balsa.server.net.HttpResponses.HttpRejection;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.net.http.StreamedBody;
+import io.balsa.server.net.http.HttpResponse.StreamedBody;
 import io.balsa.server.net.limit.ClientConnection;
+import io.balsa.server.net.limit.ClientConnection.PortMemory;
 import io.balsa.server.net.limit.ClientPortLimits;
-import io.balsa.server.net.limit.PortMemory;
 import io.balsa.server.service.memory.Reservation;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;

@@ -2,10 +2,11 @@ package io.balsa.server.net;
 
 import static io.netty.handler.codec.http.HttpResponseStatus.CONTINUE;
 
+import io.balsa.server.net.HttpResponses.HttpRejection;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.net.http.StreamedBody;
-import io.balsa.server.net.http2.Http2Exchange;
+import io.balsa.server.net.http.HttpResponse.StreamedBody;
+import io.balsa.server.net.http2.Http2Handler.Http2Exchange;
 import io.balsa.server.net.http2.Http2Output;
 import io.balsa.server.net.http2.Http2Output.Data;
 import io.balsa.server.net.http2.Http2Output.Headers;

@@ -1,27 +1,37 @@
 package io.balsa.server.net;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.http.RequestDecoder;
+import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.server.net.grpc.CallCounts;
 import io.balsa.server.net.grpc.GrpcConnection;
 import io.balsa.server.net.grpc.GrpcHeaders;
 import io.balsa.server.net.grpc.GrpcServices;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.net.http2.Http2Exchange;
 import io.balsa.server.net.http2.Http2Handler;
+import io.balsa.server.net.http2.Http2Handler.Http2Exchange;
 import io.balsa.server.net.http2.Http2Output;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
+import io.balsa.tls.TlsFailures;
+import io.balsa.tls.netty.NettyTls;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.epoll.EpollSocketChannelConfig;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.netty.handler.ssl.OptionalSslHandler;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 import java.util.List;
 
@@ -158,5 +168,93 @@ final class ProtocolChoice extends ByteToMessageDecoder {
     private void reject(ChannelHandlerContext context, ByteBuf in, String why) {
         in.skipBytes(in.readableBytes());
         serveHttp1(context, HttpResponse.error(400, why));
+    }
+
+    /// The protocol of a connection, detected from its first bytes.
+    enum DetectedProtocol {
+        /// More bytes are needed.
+        UNDECIDED,
+        /// The HTTP/2 connection preface (RFC 9113 §3.4).
+        HTTP2,
+        /// The start of an HTTP/1.1 request, probably.
+        HTTP1,
+        /// A TLS handshake, on a port without TLS.
+        TLS,
+        /// No known protocol.
+        GARBAGE;
+
+        private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);
+        private static final int TLS_HANDSHAKE = 0x16;
+
+        /// Inspects the readable bytes of `buffer` without consuming them.
+        static DetectedProtocol of(ByteBuf buffer) {
+            var length = Math.min(buffer.readableBytes(), PREFACE.length);
+            for (var i = 0; i < length; i++) {
+                if (buffer.getByte(buffer.readerIndex() + i) != PREFACE[i]) {
+                    return unlessHttp2(buffer.getUnsignedByte(buffer.readerIndex()));
+                }
+            }
+            return length == PREFACE.length ? HTTP2 : UNDECIDED;
+        }
+
+        /// A request begins with its method, in practice a letter. Servers should ignore an empty
+        /// line before it (RFC 9112 §2.2).
+        private static DetectedProtocol unlessHttp2(int first) {
+            var letter = (first >= 'A' && first <= 'Z') || (first >= 'a' && first <= 'z');
+            if (letter || first == '\r' || first == '\n') {
+                return HTTP1;
+            }
+            return first == TLS_HANDSHAKE ? TLS : GARBAGE;
+        }
+    }
+
+    /// The first handler of a connection on a port with TLS. It adds the TLS handler. A client
+    /// without TLS is let through with the event [Plaintext], so that it gets a message.
+    static final class TlsDetector extends OptionalSslHandler {
+        /// The event for a client without TLS.
+        record Plaintext() {}
+
+        private static final RateLimitedLog LOG =
+                RateLimitedLog.everyMinute(LoggerFactory.getLogger(TlsDetector.class));
+
+        private final NettyTls tls;
+        private final long handshakeTimeoutNanos;
+
+        TlsDetector(NettyTls tls, long handshakeTimeoutNanos) {
+            super(tls.context());
+            this.tls = tls;
+            this.handshakeTimeoutNanos = handshakeTimeoutNanos;
+        }
+
+        @Override
+        protected SslHandler newSslHandler(
+                ChannelHandlerContext context, SslContext currentContext) {
+            var handler = tls.handler(context.alloc(), handshakeTimeoutNanos);
+            context.pipeline().addAfter(context.name(), null, new FailedHandshakes());
+            return handler;
+        }
+
+        @Override
+        protected ChannelHandler newNonSslHandler(ChannelHandlerContext context) {
+            context.fireUserEventTriggered(new Plaintext());
+            return new ChannelInboundHandlerAdapter();
+        }
+
+        /// Hides TLS failures, which close a connection anyway, from later handlers.
+        private static final class FailedHandshakes extends ChannelInboundHandlerAdapter {
+            @Override
+            public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+                var why = TlsFailures.explain(failure);
+                if (why.isEmpty()) {
+                    context.fireExceptionCaught(failure);
+                } else {
+                    var client = context.channel().remoteAddress();
+                    LOG.warn(
+                            why.get(),
+                            "closed the connection of client %s: %s".formatted(client, why.get()));
+                    var _ = context.close();
+                }
+            }
+        }
     }
 }

@@ -1,20 +1,33 @@
 package io.balsa.server.process;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import io.balsa.server.service.backup.BackupLocation;
+import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.server.service.backup.ContinuousBackup.BackupLocation;
 import io.balsa.server.service.backup.archive.Archive;
+import io.balsa.server.service.backup.archive.Archive.DamagedObjectException;
 import io.balsa.server.service.backup.archive.Keyring;
 import io.balsa.server.service.backup.archive.ObjectStore;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
 import java.util.ServiceLoader;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 
 /// Opens the object store at a [BackupLocation], without connecting to it.
@@ -78,5 +91,134 @@ public final class BackupStores {
             }
         }
         return jars.toArray(URL[]::new);
+    }
+
+    /// An object store in a directory, which is created if necessary. Several members may share it.
+    record DirectoryObjectStore(Path root) implements ObjectStore {
+        private static final String UNFINISHED = ".part";
+
+        /// An unfinished file that is this old was left by a crash.
+        private static final Duration ABANDONED = Duration.ofDays(1);
+
+        @Override
+        public void put(String name, byte[] content) throws IOException {
+            var file = root.resolve(name).toAbsolutePath();
+            FileDisk.createDirectory(requireNonNull(file.getParent()));
+            FileDisk.save(root.resolve(name + UNFINISHED), file, out -> out.write(content));
+        }
+
+        @Override
+        public byte[] get(String name) throws IOException {
+            try {
+                return Files.readAllBytes(root.resolve(name));
+            } catch (NoSuchFileException _) {
+                throw DamagedObjectException.missing(name);
+            }
+        }
+
+        @Override
+        public List<String> list(String directory, String after, int namesMax) throws IOException {
+            return names(root.resolve(directory)).stream()
+                    .filter(name -> name.compareTo(after) > 0 && !name.endsWith(UNFINISHED))
+                    .sorted()
+                    .limit(namesMax)
+                    .toList();
+        }
+
+        private static List<String> names(Path directory) throws IOException {
+            try (var files = Files.list(directory)) {
+                return files.map(file -> file.getFileName().toString()).toList();
+            } catch (NoSuchFileException _) {
+                return List.of();
+            } catch (UncheckedIOException failure) {
+                throw failure.getCause();
+            }
+        }
+
+        @Override
+        public void delete(List<String> names) throws IOException {
+            var directories = new HashSet<Path>();
+            for (var name : names) {
+                var file = root.resolve(name).toAbsolutePath();
+                if (Files.deleteIfExists(file)) {
+                    directories.add(requireNonNull(file.getParent()));
+                }
+            }
+            for (var directory : directories) {
+                deleteAbandoned(directory);
+                FileDisk.sync(directory);
+            }
+        }
+
+        private static void deleteAbandoned(Path directory) throws IOException {
+            var cutoff = Instant.now().minus(ABANDONED).toEpochMilli();
+            for (var name : names(directory)) {
+                var file = directory.resolve(name);
+                if (name.endsWith(UNFINISHED) && file.toFile().lastModified() < cutoff) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        }
+    }
+
+    /// Reads the objects that a restore announces, while it processes earlier ones.
+    static final class PrefetchingObjectStore implements ObjectStore {
+        private static final int PREFETCHED_MAX = 4;
+
+        private final ObjectStore store;
+
+        // Guarded by this.
+        private final SequencedMap<String, FutureTask<byte[]>> prefetched = new LinkedHashMap<>();
+
+        PrefetchingObjectStore(ObjectStore store) {
+            this.store = store;
+        }
+
+        @Override
+        public synchronized void prefetch(String name) {
+            var task = new FutureTask<>(() -> store.get(name));
+            if (prefetched.putIfAbsent(name, task) == null) {
+                Thread.ofPlatform().name("prefetch").daemon().start(task);
+            }
+            if (prefetched.size() > PREFETCHED_MAX) {
+                prefetched.pollFirstEntry(); // Its reader has given up.
+            }
+        }
+
+        @Override
+        public byte[] get(String name) throws IOException {
+            FutureTask<byte[]> pending;
+            synchronized (this) {
+                pending = prefetched.remove(name);
+            }
+            try {
+                return pending == null ? store.get(name) : pending.get();
+            } catch (ExecutionException _) {
+                return store.get(name);
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+                throw new IOException("interrupted", interrupted);
+            }
+        }
+
+        @Override
+        public void put(String name, byte[] content) throws IOException {
+            store.put(name, content);
+        }
+
+        @Override
+        public List<String> list(String directory, String after, int namesMax) throws IOException {
+            return store.list(directory, after, namesMax);
+        }
+
+        @Override
+        public void delete(List<String> names) throws IOException {
+            store.delete(names);
+        }
+
+        @Override
+        public void close() {
+            store.close();
+        }
     }
 }

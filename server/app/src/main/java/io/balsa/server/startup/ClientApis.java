@@ -5,17 +5,21 @@ import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.api.admin.AdminService;
 import io.balsa.server.api.admin.DebugService;
 import io.balsa.server.api.admin.ErrorDetails;
+import io.balsa.server.api.admin.ErrorDetails.MemberAddressLookup;
 import io.balsa.server.api.admin.KvService;
+import io.balsa.server.api.admin.LeadershipRoute;
 import io.balsa.server.api.admin.LeaseService;
-import io.balsa.server.api.admin.MemberAddressLookup;
 import io.balsa.server.api.admin.MetricsRoutes;
 import io.balsa.server.api.admin.audit.AuditRoute;
-import io.balsa.server.api.admin.audit.RecentAuditLines;
-import io.balsa.server.api.admin.health.GrpcHealth;
+import io.balsa.server.api.admin.audit.AuditRoute.RecentAuditLines;
 import io.balsa.server.api.admin.health.HealthRoutes;
+import io.balsa.server.api.admin.health.HealthRoutes.ClusterEventsRoute;
+import io.balsa.server.api.admin.health.HealthRoutes.GrpcHealth;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.api.compat.failover.FailoverRoutes;
 import io.balsa.server.api.compat.openraft.OpenraftMetrics;
+import io.balsa.server.api.compat.openraft.OpenraftRoutes;
 import io.balsa.server.api.etcd.EtcdAuth;
 import io.balsa.server.api.etcd.EtcdCluster;
 import io.balsa.server.api.etcd.EtcdElection;
@@ -26,6 +30,9 @@ import io.balsa.server.api.etcd.EtcdMaintenance;
 import io.balsa.server.api.etcd.EtcdWatch;
 import io.balsa.server.api.etcd.LeaderRequirement;
 import io.balsa.server.api.etcd.ResponseHeaders;
+import io.balsa.server.api.gateway.Gateway;
+import io.balsa.server.api.keys.KeyRoutes;
+import io.balsa.server.api.openapi.OpenApiRoute;
 import io.balsa.server.config.ListenUrl;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.Settings;
@@ -39,7 +46,8 @@ import io.balsa.server.net.http.LocalMember;
 import io.balsa.server.net.http.RequestIds;
 import io.balsa.server.net.http.WebOrigins;
 import io.balsa.server.service.debug.DebugRequests;
-import io.balsa.server.service.debug.Diagnostics;
+import io.balsa.server.service.debug.DebugRequests.Diagnostics;
+import io.balsa.server.service.health.ClusterEvents;
 import io.balsa.server.service.lock.ClientElections;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.pipeline.Endpoints;
@@ -204,5 +212,49 @@ public final class ClientApis implements AutoCloseable {
     @Override
     public void close() {
         parts.close();
+    }
+
+    /// Registers all HTTP routes.
+    ///
+    /// @param etcd the gRPC services that the JSON gateway serves
+    record HttpRouteTable(
+            Member member,
+            ServerMetrics metrics,
+            List<BindableService> etcd,
+            LocalMember self,
+            ServerConfig config) {
+
+        void addTo(HttpApi api) {
+            var store = member.store();
+            var requests = member.requests();
+
+            var asJson = new OpenraftMetrics(store::state);
+            HealthRoutes.addProbes(api, member, !config.get(Settings.AS_ETCD));
+            HealthRoutes.addStatus(api, store);
+            var events =
+                    ClusterEvents.start(
+                            member.health(),
+                            store,
+                            member.compactions(),
+                            member.environment().runtime());
+            api.onHandler(HttpMethod.GET, "/cluster/events", new ClusterEventsRoute(events))
+                    .on(
+                            HttpMethod.POST,
+                            "/cluster/leader",
+                            new LeadershipRoute(member.membership()));
+            if (config.get(Settings.METRICS)) {
+                var routes = new MetricsRoutes(metrics, asJson);
+                api.on(HttpMethod.GET, "/metrics", routes::scrape)
+                        .on(HttpMethod.GET, "/metrics/recent", routes::recent)
+                        .on(HttpMethod.GET, "/metrics/snapshot", _ -> routes.snapshot());
+            } else {
+                api.onHandler(HttpMethod.GET, "/metrics", asJson);
+            }
+            api.onHandler(HttpMethod.GET, "/openapi.json", new OpenApiRoute());
+            FailoverRoutes.addTo(api, requests, member.membership(), self, asJson);
+            KeyRoutes.addTo(api, requests, member.leases(), member.time());
+            new Gateway(etcd.stream().map(metrics.calls()::counting).toList()).addTo(api);
+            OpenraftRoutes.addTo(api, requests, member.membership(), self);
+        }
     }
 }

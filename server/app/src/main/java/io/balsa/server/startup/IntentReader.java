@@ -4,10 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.Identity;
+import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.Peer;
 import io.balsa.server.config.Settings;
-import io.balsa.server.process.TokenFile;
+import io.balsa.server.process.AdminToken.TokenFile;
 import io.balsa.server.service.join.InitialCluster;
 import io.balsa.server.service.lifecycle.Intent;
 import io.balsa.server.service.lifecycle.Intent.Added;
@@ -21,11 +22,23 @@ import io.balsa.server.service.membership.PeerUrls;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Hashtable;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+
+import javax.naming.Context;
+import javax.naming.NameNotFoundException;
+import javax.naming.NamingException;
+import javax.naming.directory.InitialDirContext;
 
 /// Parses the ways to configure a cluster into an [Intent]. It decides nothing, and calls no other
 /// member.
@@ -267,5 +280,150 @@ public final class IntentReader {
         throw new IllegalArgumentException(
                 "the SRV records list %s, but not this member's peer address, %s"
                         .formatted(cluster.members().keySet(), config.node().advertised()));
+    }
+
+    /// Checks that a member's entry in the initial cluster has the URLs that it advertises.
+    /// Otherwise two hosts that were given the same name would become the same member.
+    ///
+    /// As in etcd, names are resolved if the URLs differ. etcd waits for a name that does not
+    /// resolve yet; here it matches any host.
+    static final class AdvertisedUrlCheck {
+        private static final List<String> DEFAULT_URLS = List.of("http://localhost:2380");
+
+        private AdvertisedUrlCheck() {}
+
+        static void check(ServerConfig config, PeerUrls entry) throws StartException {
+            var urls = config.advertised().peerUrls();
+            if (urls.isEmpty()) {
+                return;
+            }
+            var listed = entry.addresses();
+            var own = new PeerUrls(urls).addresses();
+            if (containsAll(own, listed) && containsAll(listed, own)) {
+                return;
+            }
+            // On a wildcard address, etcd replaces its default with an address of the machine.
+            if (urls.equals(DEFAULT_URLS)
+                    && listensEverywhere(config)
+                    && listed.stream().allMatch(AdvertisedUrlCheck::mayBeLocal)) {
+                return;
+            }
+            throw new StartException(
+                    ("the initial cluster lists this member, %s, at %s, but it advertises"
+                                    + " %s:"
+                                    + " correct"
+                                    + " the name, the list, or --initial-advertise-peer-urls"
+                                    + " (node.advertise_addr)")
+                            .formatted(config.name(), entry.urls(), urls),
+                    null);
+        }
+
+        private static boolean listensEverywhere(ServerConfig config) {
+            return config.listenUrls(Purpose.PEERS).stream()
+                    .anyMatch(url -> url.address().isWildcard());
+        }
+
+        private static boolean containsAll(List<Address> all, List<Address> wanted) {
+            return wanted.stream()
+                    .allMatch(one ->
+                            all.contains(one)
+                                    || all.stream().anyMatch(other -> mayMatch(one, other)));
+        }
+
+        private static boolean mayMatch(Address one, Address other) {
+            try {
+                return one.port() == other.port()
+                        && !Collections.disjoint(resolve(one), resolve(other));
+            } catch (UnknownHostException _) {
+                return true;
+            }
+        }
+
+        private static boolean mayBeLocal(Address address) {
+            try {
+                for (var ip : resolve(address)) {
+                    if (ip.isLoopbackAddress() || NetworkInterface.getByInetAddress(ip) != null) {
+                        return true;
+                    }
+                }
+                return false;
+            } catch (IOException _) {
+                return true;
+            }
+        }
+
+        private static List<InetAddress> resolve(Address address) throws UnknownHostException {
+            return List.of(InetAddress.getAllByName(address.host()));
+        }
+    }
+
+    /// Reads the members of a cluster from the DNS SRV records that etcd defines.
+    ///
+    /// @param server the DNS server, as in `dns://10.0.0.53`; `dns:` for those of the system
+    record SrvRecords(String server) {
+        /// The system property is the JDK's own way to choose another server.
+        static SrvRecords ofSystem() {
+            return new SrvRecords(System.getProperty(Context.PROVIDER_URL, "dns:"));
+        }
+
+        /// The members, each named by its address, because the records have no names.
+        ///
+        /// A failed query is an error, even if the other one has succeeded: initial members that
+        /// saw different lists would never agree on their cluster.
+        ///
+        /// @param suffix distinguishes clusters in one domain; empty for none
+        /// @throws IOException if there are no records
+        InitialCluster members(String domain, String suffix) throws IOException {
+            var rest = (suffix.isEmpty() ? "" : "-" + suffix) + "._tcp." + domain;
+            var members = new TreeMap<String, PeerUrls>();
+            for (var target : targets("_etcd-server" + rest)) {
+                members.put(target, new PeerUrls(List.of("http://" + target)));
+            }
+            for (var target : targets("_etcd-server-ssl" + rest)) {
+                members.put(target, new PeerUrls(List.of("https://" + target)));
+            }
+            if (members.isEmpty()) {
+                throw new IOException(
+                        "the DNS has no SRV records for _etcd-server-ssl%s or _etcd-server%s"
+                                .formatted(rest, rest));
+            }
+            return new InitialCluster(members);
+        }
+
+        /// As `host:port`.
+        @SuppressWarnings({"JdkObsolete", "BanJNDI"}) // DNS records are text, never Java objects.
+        private List<String> targets(String name) throws IOException {
+            var environment = new Hashtable<String, String>();
+            environment.put(Context.INITIAL_CONTEXT_FACTORY, "com.sun.jndi.dns.DnsContextFactory");
+            environment.put(Context.PROVIDER_URL, server);
+            environment.put("com.sun.jndi.dns.timeout.retries", "2");
+            try {
+                var dns = new InitialDirContext(environment);
+                try {
+                    var records = dns.getAttributes(name, new String[] {"SRV"}).get("SRV");
+                    return records == null
+                            ? List.of()
+                            : targets(Collections.list(records.getAll()));
+                } finally {
+                    dns.close();
+                }
+            } catch (NameNotFoundException _) {
+                return List.of();
+            } catch (NamingException failure) {
+                throw new IOException(
+                        "cannot query the DNS for %s: %s".formatted(name, failure.getMessage()),
+                        failure);
+            }
+        }
+
+        /// A record reads `priority weight port target.`.
+        private static List<String> targets(List<?> records) {
+            var targets = new ArrayList<String>();
+            for (var record : records) {
+                var fields = record.toString().toLowerCase(Locale.ROOT).split(" ", -1);
+                targets.add(fields[3].replaceFirst("\\.$", "") + ":" + fields[2]);
+            }
+            return targets;
+        }
     }
 }

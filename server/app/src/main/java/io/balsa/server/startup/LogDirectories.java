@@ -17,7 +17,7 @@ import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.LogKind;
 import io.balsa.server.config.Settings;
 import io.balsa.server.startup.directory.LogLocation;
-import io.balsa.server.startup.directory.Subdirectories;
+import io.balsa.server.startup.directory.LogLocation.Subdirectories;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

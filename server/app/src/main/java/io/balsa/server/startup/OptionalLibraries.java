@@ -5,7 +5,7 @@ import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.LogKind;
 import io.balsa.server.config.Settings;
 import io.balsa.server.process.BackupStores;
-import io.balsa.server.service.backup.BackupLocation;
+import io.balsa.server.service.backup.ContinuousBackup.BackupLocation;
 
 import java.io.IOException;
 

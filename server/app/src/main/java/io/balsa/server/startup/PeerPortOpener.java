@@ -16,7 +16,13 @@ import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.PeerListener;
 import io.balsa.raft.transport.TransportOptions;
-import io.balsa.raft.transport.TransportTiming;
+import io.balsa.raft.transport.TransportOptions.TransportTiming;
+import io.balsa.raft.transport.protocol.CloseReason;
+import io.balsa.raft.transport.protocol.Disconnect;
+import io.balsa.raft.transport.protocol.InboundStreams;
+import io.balsa.raft.transport.protocol.OutboundFrame;
+import io.balsa.raft.transport.protocol.SocketSettings;
+import io.balsa.raft.transport.protocol.TrafficKind;
 import io.balsa.raft.transport.protocol.TransportProtocol;
 import io.balsa.raft.transport.socket.PeerClient;
 import io.balsa.raft.transport.socket.SocketTransport;
@@ -25,8 +31,8 @@ import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.Peer;
 import io.balsa.server.config.Settings;
-import io.balsa.server.service.lifecycle.PeerNetwork;
 import io.balsa.server.service.lifecycle.Supervisor;
+import io.balsa.server.service.lifecycle.Supervisor.PeerNetwork;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.tls.Credentials;
 import io.balsa.wire.v1.JoinRequest;
@@ -35,6 +41,7 @@ import io.balsa.wire.v1.JoinResponse;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -161,5 +168,60 @@ final class PeerPortOpener {
             case HTTP -> new HttpProtocol();
             case TCP -> new TcpProtocol();
         };
+    }
+
+    /// The transport of a standalone member: it opens no sockets and reaches no peers.
+    static final class StandaloneProtocol implements TransportProtocol {
+        @Override
+        public String name() {
+            return "alone";
+        }
+
+        @Override
+        public boolean sendsHelloWithEachFrame() {
+            return false;
+        }
+
+        @Override
+        public Acceptor listen(
+                InetSocketAddress address, SocketSettings sockets, InboundStreams inboundStreams) {
+            return new Acceptor() {
+                @Override
+                public int port() {
+                    return 0;
+                }
+
+                @Override
+                public void close() {
+                    // Nothing is open.
+                }
+            };
+        }
+
+        @Override
+        public OutboundStream dial(
+                InetSocketAddress address, TrafficKind traffic, SocketSettings sockets) {
+            return new OutboundStream() {
+                @Override
+                public void open(StreamListener listener) {
+                    listener.onClosed(Disconnect.rejection("this member opens no connections"));
+                }
+
+                @Override
+                public boolean isReady() {
+                    return false;
+                }
+
+                @Override
+                public void write(OutboundFrame frame) {
+                    // Dropped, as on a broken connection.
+                }
+
+                @Override
+                public void close(CloseReason closeReason, String why) {
+                    // Nothing is open.
+                }
+            };
+        }
     }
 }

@@ -16,15 +16,16 @@ import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.Settings;
 import io.balsa.server.process.BuildInfo;
 import io.balsa.server.process.ProcessRuntime;
-import io.balsa.server.service.debug.Diagnostics;
+import io.balsa.server.service.debug.DebugRequests.Diagnostics;
 import io.balsa.server.service.lifecycle.Intent;
-import io.balsa.server.service.lifecycle.PeerNetwork;
 import io.balsa.server.service.lifecycle.Supervisor;
+import io.balsa.server.service.lifecycle.Supervisor.PeerNetwork;
 import io.balsa.server.service.lifecycle.Supervisor.Storage;
 import io.balsa.server.service.member.Member;
+import io.balsa.server.service.member.Member.ShutdownSteps;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.startup.StartupSequence.OpenedMember;
-import io.balsa.server.startup.directory.Subdirectories;
+import io.balsa.server.startup.directory.LogLocation.Subdirectories;
 import io.balsa.server.telemetry.tracing.Tracing;
 
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 
 /// The real directory, sockets and threads on which a [Supervisor] runs a member.
 public final class ProcessMachine implements Supervisor.Machine {
@@ -335,5 +337,35 @@ public final class ProcessMachine implements Supervisor.Machine {
                     LOG.info("member {} has stopped", node.state().member());
                     return true;
                 });
+    }
+
+    /// Runs a whole shutdown on the calling thread.
+    ///
+    /// @param release closes everything but the client ports and the member
+    record BlockingShutdown(OpenResources clientPorts, Runnable release) implements ShutdownSteps {
+        private static final Logger LOG = LoggerFactory.getLogger(BlockingShutdown.class);
+
+        @Override
+        public void await(CompletableFuture<?> step, Runnable next) {
+            try {
+                step.get();
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            } catch (ExecutionException unexpected) {
+                LOG.warn("a step of the shutdown failed", unexpected);
+            }
+            next.run();
+        }
+
+        @Override
+        public void closePorts(Runnable next) {
+            clientPorts.close();
+            next.run();
+        }
+
+        @Override
+        public void releaseResources() {
+            release.run();
+        }
     }
 }

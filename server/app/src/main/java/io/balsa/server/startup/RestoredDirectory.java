@@ -3,7 +3,7 @@ package io.balsa.server.startup;
 import static io.balsa.kv.store.command.Command.BumpRevision.REVISION_MAX;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.StoreContent;
+import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.User;
 import io.balsa.kv.store.codec.CommandFormat;
@@ -26,11 +26,11 @@ import io.balsa.raft.spi.LogWrite;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.Settings;
 import io.balsa.server.service.auth.Passwords;
-import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 import io.balsa.server.service.lifecycle.RecoveryFiles;
-import io.balsa.server.service.time.RevisionBump;
-import io.balsa.server.startup.directory.Subdirectories;
+import io.balsa.server.service.time.TimeMarker.RevisionBump;
+import io.balsa.server.startup.directory.LogLocation.Subdirectories;
 
 import org.jspecify.annotations.Nullable;
 

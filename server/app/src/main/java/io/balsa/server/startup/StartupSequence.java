@@ -3,11 +3,20 @@ package io.balsa.server.startup;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.KvStore;
+import io.balsa.raft.core.Effect;
+import io.balsa.raft.core.Event;
+import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.metrics.Observer.SnapshotMerge;
+import io.balsa.raft.node.metrics.Observer.SnapshotSave;
+import io.balsa.raft.node.metrics.Observer.TransferStep;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.node.runtime.ThreadRuntime;
+import io.balsa.raft.spi.Entry;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.server.config.Listener.Purpose;
@@ -16,18 +25,18 @@ import io.balsa.server.config.Settings;
 import io.balsa.server.net.ClientPort.Handlers;
 import io.balsa.server.net.grpc.CallErrorInterceptor;
 import io.balsa.server.process.AdminToken;
+import io.balsa.server.process.AdminToken.TokenFile;
 import io.balsa.server.process.BackupStores;
 import io.balsa.server.process.ProbeFile;
 import io.balsa.server.process.ProcessRuntime;
-import io.balsa.server.process.TokenFile;
 import io.balsa.server.service.backup.archive.Archive;
-import io.balsa.server.service.debug.Diagnostics;
+import io.balsa.server.service.debug.DebugRequests.Diagnostics;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.member.MemberEnvironment;
-import io.balsa.server.service.member.Tuning;
+import io.balsa.server.service.member.MemberEnvironment.Tuning;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.pipeline.AuditSink;
-import io.balsa.server.service.store.WriteTracer;
+import io.balsa.server.service.store.ReplicatedStore.WriteTracer;
 import io.balsa.server.telemetry.debug.MetricsDiagnostics;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.server.telemetry.tracing.Tracing;
@@ -260,5 +269,62 @@ public final class StartupSequence {
     private Address advertised(Address listening) {
         var advertised = config.node().advertised();
         return advertised.port() == 0 ? advertised.withPort(listening.port()) : advertised;
+    }
+
+    /// Combines two observers.
+    public record CompositeObserver(Observer one, Observer other) implements Observer {
+        @Override
+        public void onEvent(Event event) {
+            one.onEvent(event);
+            other.onEvent(event);
+        }
+
+        @Override
+        public void onEffects(List<Effect> effects) {
+            one.onEffects(effects);
+            other.onEffects(effects);
+        }
+
+        @Override
+        public void onWritten(List<Entry> entries, long nanos) {
+            one.onWritten(entries, nanos);
+            other.onWritten(entries, nanos);
+        }
+
+        @Override
+        public void onApply(EntryId id) {
+            one.onApply(id);
+            other.onApply(id);
+        }
+
+        @Override
+        public void onApplied(Entry command) {
+            one.onApplied(command);
+            other.onApplied(command);
+        }
+
+        @Override
+        public void onSaved(SnapshotSave save) {
+            one.onSaved(save);
+            other.onSaved(save);
+        }
+
+        @Override
+        public void onTransfer(MemberId peer, TransferStep step) {
+            one.onTransfer(peer, step);
+            other.onTransfer(peer, step);
+        }
+
+        @Override
+        public void onMerge(SnapshotMerge merge) {
+            one.onMerge(merge);
+            other.onMerge(merge);
+        }
+
+        @Override
+        public void onRestore(SnapshotMetadata snapshot) {
+            one.onRestore(snapshot);
+            other.onRestore(snapshot);
+        }
     }
 }

@@ -5,8 +5,8 @@ import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.server.config.ServerConfig.LogKind;
-import io.balsa.server.service.backup.snapshot.Progress;
-import io.balsa.server.startup.directory.Subdirectories;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
+import io.balsa.server.startup.directory.LogLocation.Subdirectories;
 import io.balsa.server.startup.salvage.Salvage;
 
 import java.io.IOException;

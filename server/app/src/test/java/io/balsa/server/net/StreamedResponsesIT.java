@@ -11,7 +11,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.net.http.StreamedBody;
+import io.balsa.server.net.http.HttpResponse.StreamedBody;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.net.limit.ClientPortLimits.Timeouts;
 

@@ -8,6 +8,7 @@ import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.disk.GrowingFile;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.server.config.ConfigReader;
+import io.balsa.server.startup.Preflight.DiskSyncLatency;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

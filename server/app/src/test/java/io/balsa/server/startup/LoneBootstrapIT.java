@@ -6,7 +6,7 @@ import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.TestMembers;
 import io.balsa.server.config.ConfigReader;
-import io.balsa.server.service.lifecycle.PeerNetwork;
+import io.balsa.server.service.lifecycle.Supervisor.PeerNetwork;
 import io.balsa.server.service.membership.Address;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinResponse;

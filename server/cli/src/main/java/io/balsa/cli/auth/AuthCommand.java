@@ -1,5 +1,8 @@
 package io.balsa.cli.auth;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.balsa.cli.auth.UserCommand.UserChange;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
@@ -11,6 +14,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+
+import java.util.concurrent.CompletableFuture;
 
 /// `balsa auth`.
 @Command(
@@ -70,5 +75,25 @@ public final class AuthCommand {
 
     private int change(ClientCommandOptions options, UserChange change, String done) {
         return change.execute(spec, options, done);
+    }
+
+    /// The user `root` of a cluster whose clients authenticate with certificates.
+    public static final class RootUser {
+        /// The name of the user, and of its role.
+        public static final String NAME = "root";
+
+        private RootUser() {}
+
+        /// Adds the user without a password unless it exists, grants it the role `root`, and
+        /// enables authentication. It can be repeated.
+        public static CompletableFuture<Void> createAndEnable(AsyncUsers users) {
+            return users.list()
+                    .thenCompose(names ->
+                            names.contains(NAME)
+                                    ? completedFuture(null)
+                                    : users.addWithoutPassword(NAME))
+                    .thenCompose(_ -> users.grantRole(NAME, NAME))
+                    .thenCompose(_ -> users.enable());
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.balsa.cli.auth;
 
-import io.balsa.cli.keys.PrintableBytes;
+import io.balsa.cli.auth.UserCommand.UserChange;
+import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;

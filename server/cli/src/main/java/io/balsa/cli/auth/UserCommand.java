@@ -4,7 +4,7 @@ import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
-import io.balsa.cli.terminal.PasswordPrompt;
+import io.balsa.cli.terminal.Terminal.PasswordPrompt;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.users.AsyncUsers;
 
@@ -127,6 +127,22 @@ public final class UserCommand {
             options.print(
                     json, names.stream().map(name -> name + "\n").collect(Collectors.joining()));
             return ExitCode.OK;
+        }
+    }
+
+    /// A change to users or roles.
+    @FunctionalInterface
+    interface UserChange {
+        CompletableFuture<Void> begin(AsyncUsers users);
+
+        /// Executes the change and prints a confirmation.
+        default int execute(CommandSpec spec, ClientCommandOptions options, String done) {
+            var command = spec.commandLine();
+            try (var client = options.openClient(command.getErr())) {
+                client.users("changing", this::begin);
+                options.print(Json.object().put("message", done), done + "\n");
+                return ExitCode.OK;
+            }
         }
     }
 }

@@ -1,12 +1,14 @@
 package io.balsa.cli.backup;
 
-import io.balsa.cli.snapshot.FileProgress;
+import io.balsa.cli.snapshot.SnapshotSummary.FileProgress;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.server.process.BackupStores;
-import io.balsa.server.service.backup.BackupLocation;
+import io.balsa.server.service.backup.ContinuousBackup.BackupLocation;
 import io.balsa.server.service.backup.archive.Archive;
-import io.balsa.server.service.backup.snapshot.Progress;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,6 +56,23 @@ public final class BackupSource {
         } catch (IOException failure) {
             var why = failure instanceof FileSystemException ? failure : failure.getMessage();
             throw CommandLineFailure.failed("cannot %s %s: %s".formatted(verb, url, why), failure);
+        }
+    }
+
+    /// The option that names the key of an encrypted backup.
+    public static final class KeyFileOption {
+        @Option(
+                names = "--key-file",
+                defaultValue = "${env:BALSA_BACKUP_KEY_FILE}",
+                paramLabel = "FILE",
+                description =
+                        "The age identities of an encrypted backup."
+                                + " Default:"
+                                + " BALSA_BACKUP_KEY_FILE.")
+        private @Nullable Path path;
+
+        @Nullable Path path() {
+            return path;
         }
     }
 }

@@ -2,20 +2,23 @@ package io.balsa.cli.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.balsa.cli.backup.BackupSource.KeyFileOption;
 import io.balsa.cli.config.ConfigOptions;
-import io.balsa.cli.snapshot.ChecksumOption;
-import io.balsa.cli.snapshot.FileProgress;
+import io.balsa.cli.snapshot.SnapshotCommand.ChecksumOption;
 import io.balsa.cli.snapshot.SnapshotSummary;
+import io.balsa.cli.snapshot.SnapshotSummary.FileProgress;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.OutputOption;
+import io.balsa.cli.terminal.PointInTime;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.service.backup.snapshot.Progress;
+import io.balsa.server.service.backup.archive.BackupReader.RestoreTarget;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 import io.balsa.server.startup.ClusterRestore;
 import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.server.startup.StartException;
@@ -186,5 +189,37 @@ public final class RestoreCommand implements Callable<Integer> {
                         result.summary().leases(),
                         result.summary().users(),
                         config.node().advertised());
+    }
+
+    /// The options that choose a state of a backup.
+    static final class TargetOptions {
+        @Option(
+                names = "--time",
+                paramLabel = "TIME",
+                converter = PointInTime.Converter.class,
+                description = {
+                    "The state at a time such as 2026-12-20T18:00:00Z or '2026-12-20"
+                            + " 19:00'"
+                            + " (local),",
+                    "or at an age such as 10m. Default: the latest state."
+                })
+        private @Nullable PointInTime time;
+
+        @Option(names = "--revision", paramLabel = "N", description = "The state at this revision.")
+        private @Nullable Long revision;
+
+        RestoreTarget target() {
+            if (time != null && revision != null) {
+                throw CommandLineFailure.usage("use either --time or --revision");
+            }
+            if (time instanceof PointInTime.Time(var instant)) {
+                return new RestoreTarget.Time(instant);
+            } else if (time != null) {
+                throw CommandLineFailure.usage("--time needs a unit, as in 10m; or use --revision");
+            }
+            return revision == null
+                    ? new RestoreTarget.Latest()
+                    : new RestoreTarget.Revision(revision);
+        }
     }
 }

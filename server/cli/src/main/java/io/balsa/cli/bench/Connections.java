@@ -3,6 +3,7 @@ package io.balsa.cli.bench;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.cli.bench.BenchPlan.Target;
 import io.balsa.cli.member.ChannelBuilders;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.ConnectionSecurity;

@@ -2,6 +2,7 @@ package io.balsa.cli.bench;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.cli.bench.BenchPlan.KeySpace;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.PutResponse;

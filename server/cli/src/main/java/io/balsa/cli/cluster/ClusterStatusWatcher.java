@@ -6,7 +6,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.cli.cluster.ClusterStatus.Report;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.Json;
-import io.balsa.cli.terminal.OutputFormat;
+import io.balsa.cli.terminal.OutputOption.OutputFormat;
 import io.balsa.client.Endpoint;
 import io.balsa.client.admin.MemberStatus;
 

@@ -3,7 +3,7 @@ package io.balsa.cli.cluster;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.balsa.cli.terminal.Json;
-import io.balsa.cli.terminal.OutputFormat;
+import io.balsa.cli.terminal.OutputOption.OutputFormat;
 import io.balsa.cli.terminal.Table;
 import io.balsa.client.admin.Follower;
 import io.balsa.client.admin.Member;

@@ -1,11 +1,167 @@
 package io.balsa.cli.config;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+
+import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputOption;
+import io.balsa.cli.terminal.OutputOption.OutputFormat;
+import io.balsa.cli.terminal.Table;
+import io.balsa.server.config.ConfigException;
+import io.balsa.server.config.ConfigReader;
+import io.balsa.server.config.Settings;
+import io.balsa.server.config.Values.Effective;
+import io.balsa.server.startup.OptionalLibraries;
+
+import org.jspecify.annotations.Nullable;
+
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// `balsa config`.
 @Command(
         name = "config",
         description = "Validates a member's configuration, or prints an example.",
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = {CheckCommand.class, ExampleCommand.class})
-public final class ConfigCommand {}
+        subcommands = {ConfigCommand.CheckCommand.class, ConfigCommand.ExampleCommand.class})
+public final class ConfigCommand {
+
+    /// `balsa config check`.
+    @Command(
+            name = "check",
+            description = {
+                "Validates a member's configuration and shows each value with its source.",
+                "Takes the options of serve, but starts nothing. Prints errors one per line,",
+                "and exits with 2 if there are any. With -o simple, it prints the values as TOML."
+            })
+    public static final class CheckCommand implements Callable<Integer> {
+        @Spec private CommandSpec spec = CommandSpec.create();
+
+        @Parameters(
+                index = "0",
+                arity = "0..1",
+                paramLabel = "FILE",
+                description = "The TOML configuration file (default: built-in defaults).")
+        private @Nullable Path file;
+
+        @Mixin private ConfigOptions options = new ConfigOptions();
+
+        @Mixin private OutputOption output = new OutputOption();
+
+        @Option(
+                names = {"-q", "--quiet"},
+                description = "Print only errors.")
+        private boolean isQuiet;
+
+        @Override
+        public Integer call() {
+            try {
+                var config = ConfigReader.read(file, options.overrides());
+                OptionalLibraries.load(config);
+                if (isQuiet) {
+                    return ExitCode.OK;
+                }
+                var settings = config.effective();
+                var out = spec.commandLine().getOut();
+                out.print(
+                        switch (output.format(OutputFormat.TABLE)) {
+                            case SIMPLE -> toml(settings);
+                            case TABLE -> table(settings);
+                            case JSON -> Json.text(json(settings)) + "\n";
+                        });
+                out.flush();
+                return ExitCode.OK;
+            } catch (ConfigException | IOException failure) {
+                throw CommandLineFailure.usage(String.valueOf(failure.getMessage()));
+            }
+        }
+
+        private static String table(List<Effective> settings) {
+            var table = new Table("key", "value", "from");
+            for (var setting : settings) {
+                var value = setting.value().isEmpty() ? "(none)" : setting.value();
+                table.row(setting.setting().key(), value, setting.place());
+            }
+            return table.text();
+        }
+
+        /// An equivalent TOML file.
+        private static String toml(List<Effective> settings) {
+            return settings.stream()
+                    .filter(each -> !each.value().isEmpty())
+                    .map(each ->
+                            "%s = %s # %s\n".formatted(each.setting(), each.value(), each.place()))
+                    .collect(Collectors.joining());
+        }
+
+        private static ArrayNode json(List<Effective> settings) {
+            var all = Json.array();
+            for (var setting : settings) {
+                all.addObject()
+                        .put("key", setting.setting().key())
+                        .put("value", setting.value())
+                        .put("from", setting.place());
+            }
+            return all;
+        }
+    }
+
+    /// `balsa config example`.
+    @Command(
+            name = "example",
+            description = {
+                "Prints a working configuration file that documents every key.",
+                "balsa config example > config.toml; balsa serve --config config.toml"
+            })
+    public static final class ExampleCommand implements Callable<Integer> {
+        private static final String HEAD =
+                """
+                # The configuration of a Balsa member. As it is, it starts a cluster of one:
+                #
+                #     balsa serve --config config.toml
+                #
+                # A key behind a # shows its default, if it has a fixed one. Variables such as
+                # BALSA_RAFT_PRIORITY override this file, and options override both.
+                """;
+
+        /// Up to 98 characters, which end with a word.
+        private static final Pattern LINE = Pattern.compile("(.{1,98})(?: |$)");
+
+        @Mixin private OutputOption output = new OutputOption();
+
+        @Override
+        public Integer call() {
+            var toml = new StringBuilder(HEAD);
+            var section = "";
+            for (var setting : Settings.documented()) {
+                var path = setting.key().split("\\.", 2);
+                if (!path[0].equals(section)) {
+                    section = path[0];
+                    toml.append("\n[%s]\n".formatted(section));
+                }
+                toml.append(LINE.matcher(setting.plainText()).replaceAll("# $1\n"));
+                toml.append(
+                                setting.equals(Settings.BOOTSTRAP)
+                                        ? "bootstrap = true"
+                                        : "# %s = %s"
+                                                .formatted(path[1], setting.defaultText())
+                                                .strip())
+                        .append('\n');
+            }
+            output.print(Json.object().put("toml", toml.toString()), toml.toString());
+            return ExitCode.OK;
+        }
+    }
+}

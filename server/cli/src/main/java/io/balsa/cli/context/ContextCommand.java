@@ -2,9 +2,9 @@ package io.balsa.cli.context;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.balsa.cli.member.ConnectionFlags;
-import io.balsa.cli.member.ConnectionSetting;
+import io.balsa.cli.member.ConnectionOptions.ConnectionFlags;
 import io.balsa.cli.member.ConnectionSettings;
+import io.balsa.cli.member.ConnectionSource.ConnectionSetting;
 import io.balsa.cli.member.ContextFile;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.Json;

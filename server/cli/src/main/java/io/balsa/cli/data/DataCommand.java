@@ -1,20 +1,27 @@
 package io.balsa.cli.data;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 
+import io.balsa.cli.snapshot.SnapshotSummary;
+import io.balsa.cli.snapshot.SnapshotSummary.FileProgress;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.OutputOption;
+import io.balsa.cli.terminal.OutputOption.OutputFormat;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.cli.terminal.Table;
 import io.balsa.kv.store.codec.CommandReader;
-import io.balsa.kv.store.codec.MalformedCommandException;
+import io.balsa.kv.store.codec.CommandReader.MalformedCommandException;
 import io.balsa.kv.store.files.RevisionFileReport;
 import io.balsa.kv.store.snapshot.StateRestoration;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.DiskFile;
+import io.balsa.raft.log.disk.GrowingFile;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
@@ -26,9 +33,10 @@ import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;
 import io.balsa.server.config.ServerConfig.LogKind;
+import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 import io.balsa.server.startup.LogDirectories;
 import io.balsa.server.startup.StoppedMembers;
-import io.balsa.server.startup.directory.Subdirectories;
+import io.balsa.server.startup.directory.LogLocation.Subdirectories;
 import io.balsa.server.telemetry.logging.TerminalSafeText;
 
 import org.jspecify.annotations.Nullable;
@@ -41,16 +49,21 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// `balsa data`.
 @Command(
         name = "data",
         aliases = "log",
         description = "Verifies, inspects and salvages the data directory of a stopped member.",
-        subcommands = SalvageCommand.class)
+        subcommands = DataCommand.SalvageCommand.class)
 public final class DataCommand {
     private static final int ENTRIES_AT_ONCE = 1_000;
     private static final int BYTES_AT_ONCE = 8 << 20;
@@ -361,5 +374,153 @@ public final class DataCommand {
     static CommandLineFailure cannot(String what, Path directory, IOException failure) {
         return CommandLineFailure.failed(
                 "cannot %s %s: %s".formatted(what, directory, failure.getMessage()), failure);
+    }
+
+    /// Counts the bytes read from disks, to report progress as a fraction of their total file size.
+    static final class ReadProgress {
+        private final AtomicLong readBytes = new AtomicLong();
+        private final AtomicLong allBytes = new AtomicLong();
+
+        /// Wraps a disk whose files are expected to be read once.
+        Disk counting(Disk disk) throws IOException {
+            for (var name : disk.list()) {
+                try (var file = disk.open(name)) {
+                    allBytes.addAndGet(file.size());
+                }
+            }
+            return new CountedDisk(disk, readBytes);
+        }
+
+        /// Thread-safe.
+        ProgressBar.Step step(String text) {
+            var read = readBytes.get();
+            return read == 0
+                    ? ProgressBar.Step.of(text)
+                    : ProgressBar.Step.of(text, read, allBytes.get());
+        }
+
+        private record CountedDisk(Disk disk, AtomicLong readBytes) implements Disk {
+            @Override
+            public DiskFile open(String name) throws IOException {
+                return new CountedFile(disk.open(name), readBytes);
+            }
+
+            @Override
+            public DiskFile create(String name, long bytes) throws IOException {
+                return disk.create(name, bytes);
+            }
+
+            @Override
+            public GrowingFile grow(String name) throws IOException {
+                return disk.grow(name);
+            }
+
+            @Override
+            public boolean exists(String name) throws IOException {
+                return disk.exists(name);
+            }
+
+            @Override
+            public List<String> list() throws IOException {
+                return disk.list();
+            }
+
+            @Override
+            public void rename(String from, String to) throws IOException {
+                disk.rename(from, to);
+            }
+
+            @Override
+            public void delete(String name) throws IOException {
+                disk.delete(name);
+            }
+        }
+
+        private record CountedFile(DiskFile file, AtomicLong readBytes) implements DiskFile {
+            @Override
+            public String name() {
+                return file.name();
+            }
+
+            @Override
+            public long size() throws IOException {
+                return file.size();
+            }
+
+            @Override
+            public void write(long position, ByteBuffer source) throws IOException {
+                file.write(position, source);
+            }
+
+            @Override
+            public void read(long position, ByteBuffer target) throws IOException {
+                var before = target.position();
+                file.read(position, target);
+                readBytes.addAndGet(target.position() - before);
+            }
+
+            @Override
+            public void close() throws IOException {
+                file.close();
+            }
+        }
+    }
+
+    /// `balsa data salvage`.
+    @Command(
+            name = "salvage",
+            description = {
+                "Saves all that is readable in the data of stopped members, and says what"
+                        + " is"
+                        + " missing.",
+                "Use it when the cluster cannot go on, and restore the file as a new cluster.",
+                "The last writes in it may never have been committed."
+            })
+    static final class SalvageCommand implements Callable<Integer> {
+        @Spec private CommandSpec spec = CommandSpec.create();
+
+        @Parameters(
+                arity = "2..*",
+                paramLabel = "DIR... FILE",
+                hideParamSyntax = true,
+                description = "Data directories of one cluster, and the snapshot file to create.")
+        private List<Path> paths = List.of();
+
+        @Mixin private OutputOption output = new OutputOption();
+
+        private final List<String> missing = new ArrayList<>();
+
+        @Override
+        public Integer call() {
+            var command = spec.commandLine();
+            try {
+                SnapshotSummary.save(paths.getLast(), this::writeWithProgress, command.getErr())
+                        .print(command.getOut(), output.format(OutputFormat.SIMPLE));
+                missing.forEach(
+                        line -> command.getErr().println("missing: " + TerminalSafeText.of(line)));
+                return ExitCode.OK;
+            } catch (IOException failure) {
+                throw DataCommand.cannot("salvage", paths.getFirst(), failure);
+            }
+        }
+
+        private void writeWithProgress(OutputStream out) throws IOException {
+            var progress = new FileProgress(paths.getLast());
+            missing.addAll(
+                    ProgressBar.to(spec.commandLine().getErr())
+                            .during(progress::step, () -> writeTo(out, progress)));
+        }
+
+        private List<String> writeTo(OutputStream out, FileProgress progress) throws IOException {
+            return StoppedMembers.salvage(
+                    paths.subList(0, paths.size() - 1),
+                    requireNonNull(paths.getLast().toAbsolutePath().getParent()),
+                    progress,
+                    found -> {
+                        new SnapshotWriter(found.content(), found.cluster(), found.last(), progress)
+                                .writeTo(out);
+                        return found.missing();
+                    });
+        }
     }
 }

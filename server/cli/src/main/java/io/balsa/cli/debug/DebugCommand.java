@@ -3,19 +3,41 @@ package io.balsa.cli.debug;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.time.ZoneOffset.UTC;
+import static java.util.Objects.requireNonNullElse;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+
+import io.balsa.cli.member.ChannelBuilders;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.FailureAdvice;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
-import io.balsa.cli.terminal.OutputFormat;
+import io.balsa.cli.terminal.OutputOption.OutputFormat;
 import io.balsa.cli.terminal.Table;
+import io.balsa.client.AdminToken;
 import io.balsa.client.ClientOptions;
+import io.balsa.client.ClientOptions.Login;
+import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.Endpoint;
 import io.balsa.server.service.debug.DebugRequests;
+import io.balsa.wire.v1.AdminServiceGrpc;
+import io.balsa.wire.v1.ClusterHealth;
+import io.balsa.wire.v1.ClusterHealthRequest;
+import io.balsa.wire.v1.CollectRequest;
+import io.balsa.wire.v1.CollectResponse;
+import io.balsa.wire.v1.CollectWithPasswordRequest;
+import io.balsa.wire.v1.DebugServiceGrpc;
 import io.balsa.wire.v1.MemberAddress;
+import io.balsa.wire.v1.MemberStatus;
+import io.balsa.wire.v1.StatusRequest;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +48,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -35,10 +61,13 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -219,5 +248,210 @@ public final class DebugCommand implements Callable<Integer> {
                     report.problem());
         }
         return table.text();
+    }
+
+    /// What was collected from one address.
+    ///
+    /// @param status null if nothing responded
+    /// @param problem why files are missing; empty if none is
+    record MemberReport(
+            String address,
+            @Nullable MemberStatus status,
+            Map<String, byte[]> files,
+            String problem) {
+        private static final String NOT_CAUGHT_UP =
+                " (until a member has caught up after its start, it accepts only the"
+                        + " admin"
+                        + " token and"
+                        + " root's certificate)";
+
+        static MemberReport missing(String address, String problem) {
+            return new MemberReport(address, null, Map.of(), problem);
+        }
+
+        /// Only the member's status, and its view of the cluster's health.
+        static MemberReport of(String address, MemberProbe.Options options) {
+            try (var probe = new MemberProbe(Endpoint.parse(address), options)) {
+                var status = probe.status();
+                var files =
+                        Map.of("status.json", json(status), "health.json", json(probe.health()));
+                return new MemberReport(address, status, files, "");
+            } catch (StatusRuntimeException failure) {
+                return missing(address, MemberProbe.reason(failure));
+            } catch (CommandLineFailure
+                    | IllegalArgumentException
+                    | InvalidProtocolBufferException failure) {
+                return missing(address, String.valueOf(failure.getMessage()));
+            }
+        }
+
+        private static byte[] json(Message message) throws InvalidProtocolBufferException {
+            var printer = JsonFormat.printer().alwaysPrintFieldsWithNoPresence();
+            return (printer.print(message) + "\n").getBytes(UTF_8);
+        }
+
+        /// This report with the member's diagnostics, or else with what any client may read.
+        MemberReport completed(MemberProbe.Options options, Duration profile)
+                throws InterruptedException {
+            if (status == null) {
+                return this;
+            }
+            var all = new TreeMap<>(files);
+            try (var probe = new MemberProbe(Endpoint.parse(address), options)) {
+                try {
+                    probe.collect(profile)
+                            .getFilesMap()
+                            .forEach((name, bytes) -> all.put(safe(name), bytes.toByteArray()));
+                    var error = all.getOrDefault("profile-error.txt", new byte[0]);
+                    return new MemberReport(address, status, all, new String(error, UTF_8).strip());
+                } catch (StatusRuntimeException failure) {
+                    probe.publicMetrics().ifPresent(metrics -> all.put("metrics.txt", metrics));
+                    var hint = isUndecided(failure) && !status.getReady() ? NOT_CAUGHT_UP : "";
+                    return new MemberReport(
+                            address, status, all, MemberProbe.reason(failure) + hint);
+                }
+            } catch (CommandLineFailure unresolved) {
+                return new MemberReport(
+                        address, status, all, String.valueOf(unresolved.getMessage()));
+            }
+        }
+
+        private static boolean isUndecided(StatusRuntimeException failure) {
+            var code = failure.getStatus().getCode();
+            return code == Status.Code.UNAVAILABLE || code == Status.Code.DEADLINE_EXCEEDED;
+        }
+
+        /// Whether the member has sent more than what any client may read.
+        boolean hasDiagnostics() {
+            return files.containsKey("metrics-recent.csv");
+        }
+
+        /// The member's name and id; empty if they are unknown.
+        String member() {
+            if (status == null) {
+                return "";
+            }
+            var self = status.getSelf();
+            var usual = "member-" + self.getId();
+            return self.getName().isEmpty() || self.getName().equals(usual)
+                    ? usual
+                    : safe(usual + "-" + self.getName());
+        }
+
+        /// A member must not choose where its files are extracted.
+        private static String safe(String name) {
+            return name.replaceAll("[^\\w.-]|^\\.", "_");
+        }
+    }
+
+    /// A connection to one member. It does not use the Java client, whose login needs a quorum.
+    static final class MemberProbe implements AutoCloseable {
+        /// For starting Flight Recorder, and writing its file.
+        private static final Duration PROFILE_OVERHEAD = Duration.ofSeconds(20);
+
+        private final Endpoint endpoint;
+        private final Options options;
+        private final ManagedChannel channel;
+
+        /// How to call members.
+        record Options(
+                ConnectionSecurity security,
+                @Nullable AdminToken token,
+                @Nullable Login login,
+                Duration timeout) {}
+
+        MemberProbe(Endpoint endpoint, Options options) {
+            this.endpoint = endpoint;
+            this.options = options;
+            this.channel =
+                    ChannelBuilders.to(endpoint, options.security)
+                            .maxInboundMessageSize(2 * DebugRequests.BYTES_MAX)
+                            .build();
+        }
+
+        /// @throws StatusRuntimeException if the member does not respond
+        MemberStatus status() {
+            return AdminServiceGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(options.timeout)
+                    .status(StatusRequest.getDefaultInstance());
+        }
+
+        /// @throws StatusRuntimeException if the member does not respond
+        ClusterHealth health() {
+            return AdminServiceGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(options.timeout)
+                    .health(ClusterHealthRequest.getDefaultInstance());
+        }
+
+        /// @throws StatusRuntimeException if the member does not respond, or rejects the caller
+        CollectResponse collect(Duration profile) {
+            var request =
+                    CollectRequest.newBuilder().setProfileMs((int) profile.toMillis()).build();
+            var more = profile.isZero() ? profile : profile.plus(PROFILE_OVERHEAD);
+            var stub =
+                    DebugServiceGrpc.newBlockingStub(channel)
+                            .withDeadlineAfter(options.timeout.plus(more));
+            if (options.token != null) {
+                return stub.withInterceptors(ChannelBuilders.bearing(options.token))
+                        .collect(request);
+            }
+            if (options.login != null) {
+                try {
+                    return stub.collectWithPassword(
+                            CollectWithPasswordRequest.newBuilder()
+                                    .setRequest(request)
+                                    .setUser(options.login.user())
+                                    .setPassword(options.login.password())
+                                    .build());
+                } catch (StatusRuntimeException failure) {
+                    if (failure.getStatus().getCode() != Status.Code.FAILED_PRECONDITION) {
+                        throw failure;
+                    }
+                }
+            }
+            return stub.collect(request);
+        }
+
+        /// The metrics that any client may read; empty if the member does not serve them.
+        Optional<byte[]> publicMetrics() throws InterruptedException {
+            var builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+            var scheme = "http";
+            if (options.security instanceof ConnectionSecurity.Tls tls) {
+                builder.sslContext(ChannelBuilders.credentials(tls).context());
+                scheme = "https";
+            }
+            var http = builder.build();
+            try {
+                var request =
+                        HttpRequest.newBuilder(URI.create(scheme + "://" + endpoint + "/metrics"));
+                var body =
+                        BodyHandlers.limiting(BodyHandlers.ofByteArray(), DebugRequests.BYTES_MAX);
+                var response =
+                        http.sendAsync(request.build(), body)
+                                .get(options.timeout.toMillis(), MILLISECONDS);
+                return Optional.of(response.body()).filter(_ -> response.statusCode() == 200);
+            } catch (ExecutionException | TimeoutException | IllegalArgumentException _) {
+                return Optional.empty();
+            } finally {
+                http.shutdownNow();
+            }
+        }
+
+        /// Why a call failed.
+        static String reason(StatusRuntimeException failure) {
+            var status = failure.getStatus();
+            if (status.getCause() instanceof IOException cause) {
+                return requireNonNullElse(cause.getMessage(), cause.toString())
+                        .replaceFirst("(Connection refused): .*", "$1");
+            }
+            return status.getCode() == Status.Code.DEADLINE_EXCEEDED
+                    ? "timed out"
+                    : requireNonNullElse(status.getDescription(), status.getCode().toString());
+        }
+
+        @Override
+        public void close() {
+            channel.shutdownNow();
+        }
     }
 }

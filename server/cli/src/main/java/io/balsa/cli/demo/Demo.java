@@ -5,10 +5,16 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.balsa.cli.demo.DemoMember.MemberProcess;
 import io.balsa.cli.member.StatusPoller;
+import io.balsa.cli.member.StatusPoller.PolledStatus;
 import io.balsa.cli.member.StatusPoller.Report;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputOption;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -236,6 +243,114 @@ final class Demo {
             }
         } catch (IOException _) {
             // Left in the system's temporary directory.
+        }
+    }
+
+    /// Compares the members' status with the previous poll, and describes the changes.
+    static final class StatusChanges {
+        private final Map<Integer, Boolean> reachable = new TreeMap<>();
+        private @Nullable Leadership leadership;
+        private boolean isLed;
+
+        /// The leader of a term.
+        private record Leadership(long member, long term) {}
+
+        /// @param reports the status by member
+        List<String> since(Map<Integer, Report> reports) {
+            var messages = new ArrayList<String>();
+            reports.forEach((id, report) -> compareReachability(id, report, messages));
+            compareLeaders(reports, messages);
+            return messages;
+        }
+
+        /// Whether the latest poll found a leader.
+        boolean isLed() {
+            return isLed;
+        }
+
+        private void compareReachability(int id, Report report, List<String> messages) {
+            var isReachable = report instanceof Report.Known;
+            var before = reachable.get(id);
+            if (before == null && !isReachable) {
+                return; // Not up yet.
+            }
+            reachable.put(id, isReachable);
+            if (before != null && before != isReachable) {
+                messages.add(
+                        report instanceof Report.Unknown(var reason)
+                                ? "member %d is unreachable: %s".formatted(id, reason)
+                                : "member %d is reachable again".formatted(id));
+            }
+        }
+
+        private void compareLeaders(Map<Integer, Report> reports, List<String> messages) {
+            var now = leadership(reports);
+            if (now != null && !now.equals(leadership)) {
+                messages.add("member %d is the leader in term %d".formatted(now.member, now.term));
+                leadership = now;
+            } else if (now != null && !isLed) {
+                messages.add(
+                        "member %d is still the leader in term %d".formatted(now.member, now.term));
+            } else if (now == null && isLed) {
+                messages.add("there is no leader");
+            }
+            isLed = now != null;
+        }
+
+        /// A leader of an earlier term does not know yet that it was replaced.
+        private static @Nullable Leadership leadership(Map<Integer, Report> reports) {
+            var latest = (PolledStatus) null;
+            for (var report : reports.values()) {
+                if (report instanceof Report.Known(var state)
+                        && state.isLeader()
+                        && (latest == null || state.term() > latest.term())) {
+                    latest = state;
+                }
+            }
+            return latest == null ? null : new Leadership(latest.id(), latest.term());
+        }
+    }
+
+    /// Prints whole lines with the name of their source.
+    static final class DemoPrinter {
+        private static final int[] COLOURS = {36, 33, 35, 32, 34};
+        private static final String BOLD = "\033[1m";
+        private static final String PLAIN = "\033[0m";
+
+        private final OutputOption output;
+        private final boolean isColoured;
+
+        DemoPrinter(OutputOption output, boolean isColoured) {
+            this.output = output;
+            this.isColoured = isColoured;
+        }
+
+        /// A line that a member printed.
+        synchronized void member(int id, String line) {
+            var name = "member %d | ".formatted(id);
+            output.printLine(
+                    json(line).put("member", id),
+                    isColoured
+                            ? "\033[%dm%s%s%s"
+                                    .formatted(
+                                            COLOURS[(id - 1) % COLOURS.length], name, PLAIN, line)
+                            : name + line);
+        }
+
+        /// A message of the demo itself.
+        synchronized void announce(String sentence) {
+            output.printLine(
+                    json(sentence),
+                    isColoured ? "%s==> %s%s".formatted(BOLD, sentence, PLAIN) : "==> " + sentence);
+        }
+
+        /// Several lines of explanation.
+        synchronized void explain(String text) {
+            output.printLine(json(text), text);
+        }
+
+        private static ObjectNode json(String message) {
+            return Json.object().put("message", message);
         }
     }
 }

@@ -1,10 +1,10 @@
 package io.balsa.cli.demo;
 
-import io.balsa.cli.auth.RootUser;
+import io.balsa.cli.auth.AuthCommand.RootUser;
 import io.balsa.cli.member.ChannelBuilders;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.tls.Pki;
-import io.balsa.cli.tls.Subject;
+import io.balsa.cli.tls.Pki.Subject;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.ConnectionSecurity;

@@ -1,8 +1,9 @@
 /// `balsa demo`: a cluster on this machine, with one process for each member.
 ///
-/// [DemoCommand] creates the [DemoMember]s and checks that their ports are free ([PortCheck]).
-/// [Demo] starts a [MemberProcess] for each and watches them. [StatusChanges] turns their status
-/// into sentences, which the [DemoPrinter] prints between the members' own log lines.
+/// [DemoCommand] creates the [DemoMember]s and checks that their ports are free
+/// ([DemoCommand.PortCheck]). [Demo] starts a [DemoMember.MemberProcess] for each and watches them.
+/// [Demo.StatusChanges] turns their status into sentences, which the [Demo.DemoPrinter] prints
+/// between the members' own log lines.
 @NullMarked
 package io.balsa.cli.demo;
 

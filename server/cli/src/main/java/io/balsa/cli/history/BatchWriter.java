@@ -1,6 +1,6 @@
 package io.balsa.cli.history;
 
-import io.balsa.cli.keys.PrintableBytes;
+import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.client.Bytes;

@@ -1,7 +1,7 @@
 package io.balsa.cli.history;
 
-import io.balsa.cli.keys.KeyValueArguments;
-import io.balsa.cli.keys.PrintableBytes;
+import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
+import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;

@@ -1,10 +1,14 @@
 package io.balsa.cli.keys;
 
 import io.balsa.cli.keys.KeyValueFormatter.Part;
+import io.balsa.cli.keys.PutCommand.KeyValueArguments;
+import io.balsa.cli.keys.RangeCommand.ConsistencyOption;
+import io.balsa.cli.keys.RangeCommand.LimitOption;
+import io.balsa.cli.keys.RangeCommand.RevisionOption;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.OutputFormat;
+import io.balsa.cli.terminal.OutputOption.OutputFormat;
 import io.balsa.client.Bytes;
 import io.balsa.client.KeyRange;
 import io.balsa.client.KvResponse;

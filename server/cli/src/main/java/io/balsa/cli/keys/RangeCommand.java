@@ -1,11 +1,13 @@
 package io.balsa.cli.keys;
 
 import io.balsa.cli.keys.KeyValueFormatter.Part;
+import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
-import io.balsa.cli.terminal.OutputFormat;
+import io.balsa.cli.terminal.OutputOption.OutputFormat;
+import io.balsa.client.Consistency;
 import io.balsa.client.KeyRange;
 import io.balsa.client.KvResponse;
 import io.balsa.client.RangeQuery;
@@ -19,6 +21,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /// `balsa range`.
@@ -126,5 +129,79 @@ public final class RangeCommand implements Callable<Integer> {
 
     private Part part() {
         return isKeysOnly ? Part.KEY : Part.KEY_VALUE;
+    }
+
+    /// The option `--consistency` of a read.
+    public static final class ConsistencyOption {
+        @Option(
+                names = "--consistency",
+                defaultValue = "linearizable",
+                completionCandidates = ConsistencyOption.Names.class,
+                description = {
+                    "linearizable sees every previously acknowledged write;",
+                    "follower gives the same guarantee, but is served by a follower;",
+                    "local reads one member's state, which may be stale, and works without"
+                            + " a"
+                            + " leader",
+                    "(default: ${DEFAULT-VALUE})."
+                })
+        private Consistency consistency = Consistency.LINEARIZABLE;
+
+        public Consistency consistency() {
+            return consistency;
+        }
+
+        /// The values, for completion in the shell.
+        static final class Names extends java.util.ArrayList<String> {
+            private static final long serialVersionUID = 1;
+
+            Names() {
+                super(List.of("linearizable", "follower", "local"));
+            }
+        }
+    }
+
+    /// The option `--limit` of a read.
+    static final class LimitOption {
+        @Option(
+                names = "--limit",
+                paramLabel = "COUNT",
+                description = "Maximum number of keys (default: all).")
+        private @Nullable Integer limit;
+
+        /// 0 for all.
+        ///
+        /// @throws CommandLineFailure if the value is invalid
+        int limit() {
+            if (limit == null) {
+                return 0;
+            }
+            if (limit < 1) {
+                throw CommandLineFailure.usage("--limit must be at least 1, not " + limit);
+            }
+            return limit;
+        }
+    }
+
+    /// The option `--revision` of a read.
+    static final class RevisionOption {
+        @Option(
+                names = "--revision",
+                paramLabel = "REVISION",
+                description = "Read at this revision (default: the latest).")
+        private @Nullable Long revision;
+
+        /// The chosen revision; 0 for the latest.
+        ///
+        /// @throws CommandLineFailure if the value is invalid
+        long revision() {
+            if (revision == null) {
+                return 0;
+            }
+            if (revision < 1) {
+                throw CommandLineFailure.usage("--revision must be at least 1, not " + revision);
+            }
+            return revision;
+        }
     }
 }

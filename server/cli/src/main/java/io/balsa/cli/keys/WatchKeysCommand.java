@@ -1,13 +1,15 @@
 package io.balsa.cli.keys;
 
-import static io.balsa.cli.keys.PrintableBytes.text;
+import static io.balsa.cli.keys.KeyValueFormatter.PrintableBytes.text;
 
 import io.balsa.cli.keys.KeyValueFormatter.Part;
+import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
+import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
-import io.balsa.cli.terminal.OutputFormat;
+import io.balsa.cli.terminal.OutputOption.OutputFormat;
 import io.balsa.client.KeyChanges.Change;
 import io.balsa.client.KeyRange;
 import io.balsa.client.KeyValue;

@@ -2,12 +2,13 @@ package io.balsa.cli.lease;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.balsa.cli.lease.LeaseCommand.Ttl;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.LeaseIdConverter;
-import io.balsa.cli.terminal.OutputFormat;
+import io.balsa.cli.terminal.OutputOption.OutputFormat;
 import io.balsa.client.KeptLease;
 import io.balsa.client.LeaseState;
 import io.balsa.client.LeaseStatus;

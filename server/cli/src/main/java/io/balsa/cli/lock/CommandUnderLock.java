@@ -2,14 +2,15 @@ package io.balsa.cli.lock;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.cli.keys.KeyValueArguments;
+import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.lease.CommandUnderLease;
 import io.balsa.cli.lease.DelayedShutdown;
+import io.balsa.cli.lock.LockCommand.LockOptions;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
-import io.balsa.cli.terminal.OutputFormat;
+import io.balsa.cli.terminal.OutputOption.OutputFormat;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.client.recipes.HeldLock;
 

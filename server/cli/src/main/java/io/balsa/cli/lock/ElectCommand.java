@@ -1,11 +1,12 @@
 package io.balsa.cli.lock;
 
-import io.balsa.cli.keys.KeyValueArguments;
-import io.balsa.cli.keys.PrintableBytes;
+import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
+import io.balsa.cli.keys.PutCommand.KeyValueArguments;
+import io.balsa.cli.lock.LockCommand.LockOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
-import io.balsa.cli.terminal.OutputFormat;
+import io.balsa.cli.terminal.OutputOption.OutputFormat;
 
 import org.jspecify.annotations.Nullable;
 

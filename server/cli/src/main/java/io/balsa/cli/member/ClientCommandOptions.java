@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
-import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.OutputOption;
+import io.balsa.cli.terminal.OutputOption.OutputFormat;
 
 import org.jspecify.annotations.Nullable;
 

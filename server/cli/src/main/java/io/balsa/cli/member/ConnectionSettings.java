@@ -1,17 +1,18 @@
 package io.balsa.cli.member;
 
-import static io.balsa.cli.member.ConnectionSetting.ADMIN_TOKEN_FILE;
-import static io.balsa.cli.member.ConnectionSetting.CACERT;
-import static io.balsa.cli.member.ConnectionSetting.CERT;
-import static io.balsa.cli.member.ConnectionSetting.ENDPOINTS;
-import static io.balsa.cli.member.ConnectionSetting.KEY;
-import static io.balsa.cli.member.ConnectionSetting.PASSWORD;
-import static io.balsa.cli.member.ConnectionSetting.PASSWORD_FILE;
-import static io.balsa.cli.member.ConnectionSetting.TLS_DIR;
-import static io.balsa.cli.member.ConnectionSetting.USER;
+import static io.balsa.cli.member.ConnectionSource.ConnectionSetting.ADMIN_TOKEN_FILE;
+import static io.balsa.cli.member.ConnectionSource.ConnectionSetting.CACERT;
+import static io.balsa.cli.member.ConnectionSource.ConnectionSetting.CERT;
+import static io.balsa.cli.member.ConnectionSource.ConnectionSetting.ENDPOINTS;
+import static io.balsa.cli.member.ConnectionSource.ConnectionSetting.KEY;
+import static io.balsa.cli.member.ConnectionSource.ConnectionSetting.PASSWORD;
+import static io.balsa.cli.member.ConnectionSource.ConnectionSetting.PASSWORD_FILE;
+import static io.balsa.cli.member.ConnectionSource.ConnectionSetting.TLS_DIR;
+import static io.balsa.cli.member.ConnectionSource.ConnectionSetting.USER;
 
+import io.balsa.cli.member.ConnectionSource.ConnectionSetting;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.PasswordPrompt;
+import io.balsa.cli.terminal.Terminal.PasswordPrompt;
 import io.balsa.client.AdminToken;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.ClientOptions.Login;

@@ -3,6 +3,7 @@ package io.balsa.cli.member;
 import org.jspecify.annotations.Nullable;
 
 import java.util.EnumMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -64,5 +65,28 @@ public record ConnectionSource(
         return of(
                 place,
                 setting -> !isOwn && passwords.contains(setting) ? values.get(setting) : null);
+    }
+
+    /// A setting of a connection. Its flag, variables and key in a context are named after it.
+    public enum ConnectionSetting {
+        ENDPOINTS,
+        TLS_DIR,
+        CACERT,
+        CERT,
+        KEY,
+        USER,
+        PASSWORD,
+        PASSWORD_FILE,
+        ADMIN_TOKEN_FILE;
+
+        /// Its name in a context, and as a flag without the dashes.
+        public String key() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        /// Whether its value is the path of a file or a directory.
+        public boolean isPath() {
+            return this != ENDPOINTS && this != USER && this != PASSWORD;
+        }
     }
 }

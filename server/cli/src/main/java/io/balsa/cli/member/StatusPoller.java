@@ -4,7 +4,9 @@ import static java.net.http.HttpClient.Version.HTTP_1_1;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 
+import io.balsa.cli.terminal.Json;
 import io.balsa.client.Endpoint;
 
 import org.jspecify.annotations.Nullable;
@@ -90,5 +92,34 @@ public final class StatusPoller implements AutoCloseable {
     public void close() {
         http.shutdownNow();
         http.close();
+    }
+
+    /// A member's response to `GET /status`.
+    ///
+    /// @param role such as `Leader`
+    public record PolledStatus(long id, String role, long term) {
+        /// Parses the response.
+        ///
+        /// @throws JsonProcessingException if the text is not JSON
+        /// @throws IllegalArgumentException if a field is missing
+        public static PolledStatus parse(String text) throws JsonProcessingException {
+            var json = Json.parse(text);
+            return new PolledStatus(
+                    field(json, "node_id").asLong(),
+                    field(json, "role").asText(),
+                    field(json, "term").asLong());
+        }
+
+        public boolean isLeader() {
+            return role.equals("Leader");
+        }
+
+        private static JsonNode field(JsonNode json, String name) {
+            var field = json.get(name);
+            if (field == null) {
+                throw new IllegalArgumentException("no field \"%s\" in its status".formatted(name));
+            }
+            return field;
+        }
     }
 }

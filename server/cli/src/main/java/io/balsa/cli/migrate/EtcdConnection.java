@@ -1,5 +1,7 @@
 package io.balsa.cli.migrate;
 
+import com.google.protobuf.ByteString;
+
 import io.balsa.cli.member.ChannelBuilders;
 import io.balsa.cli.member.ConnectionSettings;
 import io.balsa.cli.terminal.CommandLineFailure;
@@ -207,5 +209,18 @@ final class EtcdConnection implements AutoCloseable {
         }
         channel = null;
         authenticated = null;
+    }
+
+    /// Keys with a meaning in etcd's requests.
+    static final class EtcdKeys {
+        /// The smallest key. As a range end, it means unbounded.
+        static final ByteString FIRST = ByteString.copyFrom(new byte[1]);
+
+        private EtcdKeys() {}
+
+        /// The next key after this one.
+        static ByteString after(ByteString key) {
+            return key.concat(FIRST);
+        }
     }
 }

@@ -1,9 +1,9 @@
 package io.balsa.cli.migrate;
 
 import io.balsa.cli.member.ConnectionOptions;
-import io.balsa.cli.member.ConnectionSetting;
 import io.balsa.cli.member.ConnectionSettings;
 import io.balsa.cli.member.ConnectionSource;
+import io.balsa.cli.member.ConnectionSource.ConnectionSetting;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;

@@ -1,5 +1,6 @@
 package io.balsa.cli.migrate;
 
+import io.balsa.cli.migrate.EtcdConnection.EtcdKeys;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.kv.store.KvStore;
 import io.balsa.wire.etcd.AlarmRequest;

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toSet;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.cli.migrate.EtcdConnection.EtcdKeys;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.server.service.codec.EtcdMessages;
 import io.balsa.wire.etcd.KVGrpc;

@@ -1,8 +1,8 @@
 package io.balsa.cli.serve;
 
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.OutputOption;
+import io.balsa.cli.terminal.OutputOption.OutputFormat;
 import io.balsa.server.api.etcd.EtcdMaintenance;
 import io.balsa.server.config.Overrides;
 

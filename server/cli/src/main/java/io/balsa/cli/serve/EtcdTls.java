@@ -1,5 +1,6 @@
 package io.balsa.cli.serve;
 
+import io.balsa.cli.serve.EtcdSettings.EtcdUrls;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.server.config.Setting;
 import io.balsa.server.config.Settings;

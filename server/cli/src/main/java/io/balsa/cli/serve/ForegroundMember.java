@@ -1,5 +1,6 @@
 package io.balsa.cli.serve;
 
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.cli.terminal.CommandLineFailure;
@@ -21,13 +22,20 @@ import io.balsa.server.telemetry.debug.RecentLog;
 import io.balsa.server.telemetry.logging.LibraryLogging;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandleProxies;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.nio.file.Path;
 import java.security.Security;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
@@ -198,5 +206,135 @@ record ForegroundMember(
     private static CommandLineFailure cannotStart(StartException failure) {
         Logging.flush();
         return CommandLineFailure.failed(String.valueOf(failure.getMessage()), failure);
+    }
+
+    /// Reads a running member's configuration again, applies what it can, and logs the outcome.
+    static final class ConfigReload implements Runnable {
+        private static final Logger LOG = LoggerFactory.getLogger(ConfigReload.class);
+
+        private final Source source;
+        private final RunningConfig running;
+
+        // Guarded by this.
+        private @Nullable Server server;
+        private @Nullable ServerConfig reloaded;
+
+        /// Reads the configuration.
+        interface Source {
+            ServerConfig read() throws ConfigException;
+        }
+
+        ConfigReload(Source source, RunningConfig running) {
+            this.source = source;
+            this.running = running;
+        }
+
+        /// Applies all earlier and later reloads to a member that has started with the
+        /// configuration of the process's start. A member may wait long for its cluster.
+        synchronized Server follow(Server started) {
+            server = started;
+            if (reloaded != null) {
+                started.reload(reloaded);
+            }
+            return started;
+        }
+
+        @Override
+        public void run() {
+            try {
+                apply(source.read());
+            } catch (ConfigException | CommandLineFailure invalid) {
+                LOG.error(
+                        "did not reload the configuration, and changed nothing: {}",
+                        String.valueOf(invalid.getMessage()).replace("\n", "; "));
+            } catch (RuntimeException unexpected) {
+                LOG.error("could not reload the configuration", unexpected);
+            }
+        }
+
+        private synchronized void apply(ServerConfig configured) {
+            var changes = running.update(configured);
+            if (!changes.reloaded().isEmpty()) {
+                reloaded = configured;
+                if (server != null) {
+                    server.reload(configured);
+                }
+                Logging.reload(configured);
+                LOG.info("reloaded the configuration: {}", String.join(", ", changes.reloaded()));
+            } else if (changes.pending().isEmpty()) {
+                LOG.info(
+                        "reloaded the configuration: nothing has changed. Options and environment"
+                                + " variables override the file");
+            }
+            if (!changes.pending().isEmpty()) {
+                LOG.warn("these changes need a restart: {}", String.join(", ", changes.pending()));
+            }
+        }
+    }
+
+    /// The SIGHUP signals that this process receives, which would otherwise terminate it.
+    static final class SighupHandler {
+        private static final int SIGHUP = 1;
+
+        private final Semaphore received = new Semaphore(0);
+        private String problem = "";
+
+        private SighupHandler() {}
+
+        /// Starts counting signals. Logs nothing, so that it can be called first of all.
+        static SighupHandler install() {
+            var hangups = new SighupHandler();
+            try {
+                if (!hangups.handle()) {
+                    // The JVM leaves an ignored signal ignored, as under nohup.
+                    SystemdNotifier.call("signal", JAVA_LONG, SIGHUP, MemorySegment.NULL);
+                    var _ = hangups.handle();
+                }
+            } catch (ReflectiveOperationException | IOException unsupported) {
+                hangups.problem = String.valueOf(unsupported.getCause());
+            }
+            return hangups;
+        }
+
+        /// `sun.misc.Signal` is the JDK's only API for signals (JEP 260). It is called by
+        /// reflection, because javac's warning about it cannot be suppressed.
+        ///
+        /// @return false if the signal was being ignored
+        private boolean handle() throws ReflectiveOperationException {
+            var signal = Class.forName("sun.misc.Signal");
+            var handler = Class.forName("sun.misc.SignalHandler");
+            var release =
+                    MethodHandles.lookup()
+                            .bind(received, "release", MethodType.methodType(void.class));
+            var before =
+                    signal.getMethod("handle", signal, handler)
+                            .invoke(
+                                    null,
+                                    signal.getConstructor(String.class).newInstance("HUP"),
+                                    MethodHandleProxies.asInterfaceInstance(
+                                            handler,
+                                            MethodHandles.dropArguments(release, 0, signal)));
+            return !handler.getField("SIG_IGN").get(null).equals(before);
+        }
+
+        /// Runs `action` after each signal, also for those that came earlier. Signals that arrive
+        /// while it runs count as one.
+        void forEach(Runnable action) {
+            if (!problem.isEmpty()) {
+                LoggerFactory.getLogger(SighupHandler.class)
+                        .warn("SIGHUP will not reload the configuration: {}", problem);
+                return;
+            }
+            Thread.ofPlatform()
+                    .daemon()
+                    .name("reload")
+                    .start(() -> {
+                        while (true) {
+                            received.acquireUninterruptibly();
+                            received.drainPermits();
+                            action.run();
+                        }
+                    });
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.balsa.cli.simulate;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
@@ -11,6 +12,9 @@ import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.Logging;
 import io.balsa.cli.terminal.OutputOption;
+import io.balsa.cli.terminal.Table;
+import io.balsa.cli.terminal.Terminal;
+import io.balsa.raft.testkit.simulation.Coverage;
 import io.balsa.raft.testkit.simulation.SeedRunner;
 import io.balsa.simulator.Plan;
 import io.balsa.simulator.SeedReport;
@@ -29,7 +33,12 @@ import picocli.CommandLine.Spec;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongPredicate;
 
@@ -199,5 +208,96 @@ public final class SimulateCommand implements Callable<Integer> {
                         + (isOfRecovery ? "--recovery " : ""),
                 failed);
         return text.toString();
+    }
+
+    /// Shows how many seeds have passed: in place on a terminal, otherwise on a new line each time.
+    static final class ProgressLine {
+        private static final String START_OF_LINE = "\r\033[K";
+        private static final long IN_PLACE_MILLIS = 500;
+        private static final long NEW_LINE_MILLIS = 10_000;
+
+        private final PrintWriter out;
+        private final SeedRunner runner;
+        private final boolean isInPlace = Terminal.isErrorInteractive();
+        private final long startNanos = System.nanoTime();
+
+        ProgressLine(PrintWriter out, SeedRunner runner) {
+            this.out = out;
+            this.runner = runner;
+        }
+
+        Duration elapsed() {
+            return Duration.ofNanos(System.nanoTime() - startNanos);
+        }
+
+        void showUntil(CompletableFuture<?> end) throws InterruptedException {
+            var ended = new CountDownLatch(1);
+            var _ = end.whenComplete((_, _) -> ended.countDown());
+            while (!ended.await(isInPlace ? IN_PLACE_MILLIS : NEW_LINE_MILLIS, MILLISECONDS)) {
+                var line = Summary.progress(runner.passed(), runner.coverage(), elapsed());
+                out.print(isInPlace ? START_OF_LINE + line : line + System.lineSeparator());
+                out.flush();
+            }
+            out.print(isInPlace ? START_OF_LINE : "");
+            out.flush();
+            var _ = end.join();
+        }
+    }
+
+    /// What the seeds have injected and checked.
+    record Summary(long firstSeed, long passed, Coverage coverage, Duration elapsed) {
+        private static final String FAULT = "fault ";
+
+        /// One line for seeds that may still be running.
+        static String progress(long passed, Coverage coverage, Duration elapsed) {
+            var faults =
+                    section(coverage, FAULT).values().stream().mapToLong(Long::longValue).sum();
+            return String.format(
+                    Locale.ROOT,
+                    "seeds passed: %,d; faults: %,d; calls: %,d; %,d s of virtual time in %,d s",
+                    passed,
+                    faults,
+                    coverage.of("calls"),
+                    MILLISECONDS.toSeconds(coverage.of("simulated milliseconds")),
+                    elapsed.toSeconds());
+        }
+
+        String text() {
+            return String.join(
+                    "\n",
+                    table("fault", "injected", FAULT),
+                    table("workload", "seeds", "workload "),
+                    table("property", "seeds checked", "property "),
+                    "First seed: %d; %s.\n"
+                            .formatted(firstSeed, progress(passed, coverage, elapsed)));
+        }
+
+        ObjectNode json() {
+            var json = Json.object().put("first_seed", firstSeed).put("passed", passed);
+            json.put("elapsed_ms", elapsed.toMillis());
+            section(coverage, FAULT).forEach(json.putObject("faults")::put);
+            section(coverage, "workload ").forEach(json.putObject("workloads")::put);
+            section(coverage, "property ").forEach(json.putObject("properties")::put);
+            return json;
+        }
+
+        private String table(String name, String unit, String prefix) {
+            var table = new Table(name, unit);
+            section(coverage, prefix)
+                    .forEach((what, count) ->
+                            table.row(what, String.format(Locale.ROOT, "%,d", count)));
+            return table.text();
+        }
+
+        private static SortedMap<String, Long> section(Coverage coverage, String prefix) {
+            var section = new TreeMap<String, Long>();
+            coverage.counts()
+                    .forEach((what, count) -> {
+                        if (what.startsWith(prefix)) {
+                            section.put(what.substring(prefix.length()), count);
+                        }
+                    });
+            return section;
+        }
     }
 }

@@ -1,5 +1,7 @@
 package io.balsa.cli.tls;
 
+import io.balsa.cli.tls.Pki.Subject;
+
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;

@@ -3,9 +3,13 @@ package io.balsa.cli.tls;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_clientAuth;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_serverAuth;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.balsa.cli.auth.RootUser;
+import io.balsa.cli.auth.AuthCommand.RootUser;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.tls.CertificateAuthority.Validity;
 import io.balsa.server.process.TlsDirectory;
@@ -14,21 +18,33 @@ import io.balsa.tls.Pem;
 import io.balsa.tls.RevocationList;
 import io.balsa.tls.TlsException;
 
+import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.cert.X509CertificateHolder;
+import org.bouncycastle.util.IPAddress;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.bouncycastle.util.io.pem.PemWriter;
 import org.jspecify.annotations.Nullable;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The CAs of a cluster and the certificates that they have issued, in one directory:
 ///
@@ -229,5 +245,131 @@ public record Pki(Path root, Instant now) {
 
     private Path keyFile(Port port) {
         return authorities().path().resolve(port.file("ca-key.pem"));
+    }
+
+    /// A member or a client that gets certificates.
+    ///
+    /// @param name the common name, and the name of its directory
+    /// @param hosts the host names and IP addresses of a member; empty for a client
+    public record Subject(String name, List<String> hosts) {
+        /// RFC 5280 limits a common name to 64 characters.
+        private static final Pattern NAME = Pattern.compile("\\w[\\w.@-]{0,63}");
+
+        /// The last label is not a number, so that a mistyped IP address is no host name.
+        private static final Pattern HOST_NAME =
+                Pattern.compile("(?=.{1,253}$)(\\*\\.)?([\\w-]{1,63}\\.)*(?!\\d+$)[\\w-]{1,63}");
+
+        private static final List<String> LOOPBACK = List.of("localhost", "127.0.0.1", "::1");
+
+        /// Validates the names.
+        ///
+        /// @throws CommandLineFailure if the name or a host is invalid
+        public Subject {
+            if (!NAME.matcher(name).matches()) {
+                throw CommandLineFailure.usage(
+                        "\"%s\" is not a valid name: use up to 64 letters, digits and _.@-"
+                                .formatted(name));
+            }
+            for (var host : hosts) {
+                if (!IPAddress.isValid(host) && !HOST_NAME.matcher(host).matches()) {
+                    throw CommandLineFailure.usage(
+                            "\"%s\" is not a host name or an IP address: omit any scheme and port"
+                                    .formatted(host));
+                }
+            }
+        }
+
+        /// Parses `NAME=HOST,…`, or `NAME` for a member whose name is its host. Adds the loopback
+        /// addresses, for commands that run on the member's machine.
+        public static Subject member(String text) {
+            var parts = text.split("=", 2);
+            var given = Stream.of(parts[parts.length - 1].split(",", -1));
+            return new Subject(
+                    parts[0], Stream.concat(given, LOOPBACK.stream()).distinct().toList());
+        }
+
+        /// A client that authenticates as `user`.
+        static Subject client(String user) {
+            return new Subject(user, List.of());
+        }
+
+        boolean isMember() {
+            return !hosts.isEmpty();
+        }
+
+        GeneralName[] alternativeNames() {
+            return hosts.stream()
+                    .map(host ->
+                            new GeneralName(
+                                    IPAddress.isValid(host)
+                                            ? GeneralName.iPAddress
+                                            : GeneralName.dNSName,
+                                    host))
+                    .toArray(GeneralName[]::new);
+        }
+    }
+
+    /// Reads and writes certificates and keys. Files are replaced atomically, because running
+    /// members read them.
+    static final class PemFiles {
+        private PemFiles() {}
+
+        /// At least one.
+        static List<X509Certificate> certificates(Path file) throws IOException {
+            try {
+                var found = Pem.certificates(Files.readAllBytes(file));
+                if (found.isEmpty()) {
+                    throw new IOException(file + " contains no certificate");
+                }
+                return found;
+            } catch (CertificateException corrupt) {
+                throw new IOException(file + " contains a corrupt certificate", corrupt);
+            }
+        }
+
+        static PrivateKey key(Path file) throws IOException {
+            try {
+                return Pem.privateKey(Files.readAllBytes(file));
+            } catch (GeneralSecurityException unusable) {
+                throw new IOException(file + " " + unusable.getMessage(), unusable);
+            }
+        }
+
+        static void write(Path file, X509CertificateHolder certificate) throws IOException {
+            writeCertificates(file, pem("CERTIFICATE", certificate.getEncoded()));
+        }
+
+        static void write(Path file, PrivateKey key) throws IOException {
+            write(file, pem("PRIVATE KEY", key.getEncoded()), "rw-------");
+        }
+
+        static void writeCertificates(Path file, byte[] pem) throws IOException {
+            write(file, pem, "rw-r--r--");
+        }
+
+        static byte[] pem(String label, byte[] der) throws IOException {
+            var text = new StringWriter();
+            try (var writer = new PemWriter(text)) {
+                writer.writeObject(new PemObject(label, der));
+            }
+            return text.toString().getBytes(US_ASCII);
+        }
+
+        /// A temporary file is created readable only for its owner.
+        private static void write(Path file, byte[] content, String permissions)
+                throws IOException {
+            var directory = Files.createDirectories(file.toAbsolutePath().getParent());
+            var unfinished = Files.createTempFile(directory, ".", ".tmp");
+            try {
+                Files.write(unfinished, content, WRITE, SYNC);
+                var posix = Files.getFileAttributeView(unfinished, PosixFileAttributeView.class);
+                if (posix != null) {
+                    posix.setPermissions(PosixFilePermissions.fromString(permissions));
+                }
+                Files.move(unfinished, file, ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(unfinished);
+            }
+        }
     }
 }

@@ -8,6 +8,8 @@ import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Table;
+import io.balsa.cli.tls.Pki.PemFiles;
+import io.balsa.cli.tls.Pki.Subject;
 import io.balsa.server.process.TlsDirectory;
 import io.balsa.server.process.TlsDirectory.Port;
 import io.balsa.tls.CertificateNames;

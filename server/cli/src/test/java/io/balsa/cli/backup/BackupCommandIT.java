@@ -12,7 +12,7 @@ import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
-import io.balsa.server.service.time.RevisionBump;
+import io.balsa.server.service.time.TimeMarker.RevisionBump;
 import io.balsa.server.startup.StartException;
 import io.balsa.testkit.TestCluster;
 

@@ -7,6 +7,9 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import com.google.protobuf.ByteString;
 
 import io.balsa.cli.FakeEtcdServer;
+import io.balsa.cli.bench.BenchPlan.KeySpace;
+import io.balsa.cli.bench.BenchPlan.Target;
+import io.balsa.cli.bench.BenchRun.ClosedLoop;
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.Endpoint;
 

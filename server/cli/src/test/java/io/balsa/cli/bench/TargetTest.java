@@ -3,6 +3,7 @@ package io.balsa.cli.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.cli.bench.BenchPlan.Target;
 import io.balsa.cli.member.ConnectionOptions;
 import io.balsa.cli.member.ConnectionSettings;
 import io.balsa.client.ConnectionSecurity;

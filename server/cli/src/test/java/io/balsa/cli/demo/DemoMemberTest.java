@@ -2,6 +2,7 @@ package io.balsa.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.cli.demo.DemoMember.MemberProcess;
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.Overrides;

@@ -2,6 +2,8 @@ package io.balsa.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.cli.demo.DemoCommand.PortCheck;
+
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;

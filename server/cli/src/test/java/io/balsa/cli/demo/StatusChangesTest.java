@@ -2,7 +2,8 @@ package io.balsa.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.cli.member.PolledStatus;
+import io.balsa.cli.demo.Demo.StatusChanges;
+import io.balsa.cli.member.StatusPoller.PolledStatus;
 import io.balsa.cli.member.StatusPoller.Report;
 
 import org.junit.jupiter.api.Test;

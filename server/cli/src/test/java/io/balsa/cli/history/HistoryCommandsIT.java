@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.CliRunner.Outcome;
+import io.balsa.cli.history.RevertCommand.RevertPlan;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.member.ConnectionOptions;
 import io.balsa.client.BalsaClient;

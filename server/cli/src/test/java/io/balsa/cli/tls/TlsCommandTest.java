@@ -7,6 +7,8 @@ import static java.time.temporal.ChronoUnit.DAYS;
 
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.CliRunner.Outcome;
+import io.balsa.cli.tls.Pki.PemFiles;
+import io.balsa.cli.tls.Pki.Subject;
 import io.balsa.server.process.TlsDirectory;
 import io.balsa.server.process.TlsDirectory.Port;
 import io.balsa.tls.CertificateNames;

@@ -6,7 +6,7 @@ import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.call.Clients;
 import io.balsa.client.internal.ClientRuntime;
-import io.balsa.client.internal.InProcessTransport;
+import io.balsa.client.internal.ClientRuntime.InProcessTransport;
 import io.balsa.simulator.network.ClientProcess;
 import io.balsa.simulator.network.Connection;
 import io.balsa.simulator.network.SimulatedChannel;

@@ -2,7 +2,7 @@ package io.balsa.simulator.cluster;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
-import io.balsa.kv.store.model.SessionLimits;
+import io.balsa.kv.store.model.SessionSerial.SessionLimits;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.model.MemberId;
@@ -12,7 +12,7 @@ import io.balsa.raft.testkit.world.NetworkConditions;
 import io.balsa.raft.testkit.world.SimulatedNetwork;
 import io.balsa.raft.testkit.world.Trace;
 import io.balsa.server.service.auth.Passwords;
-import io.balsa.server.service.member.Tuning;
+import io.balsa.server.service.member.MemberEnvironment.Tuning;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.pipeline.AuditSink;
 import io.balsa.simulator.network.ClientNetwork;

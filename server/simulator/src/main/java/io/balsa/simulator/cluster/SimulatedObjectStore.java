@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.server.service.backup.archive.Archive;
-import io.balsa.server.service.backup.archive.DamagedObjectException;
+import io.balsa.server.service.backup.archive.Archive.DamagedObjectException;
 import io.balsa.server.service.backup.archive.Keyring;
 import io.balsa.server.service.backup.archive.ObjectStore;
 import io.balsa.simulator.world.SimulatedProcess;

@@ -1,5 +1,6 @@
 package io.balsa.kv.store;
 
+import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.files.RevisionFiles;
 import io.balsa.kv.store.lease.Lease;

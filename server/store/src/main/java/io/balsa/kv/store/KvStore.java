@@ -7,7 +7,7 @@ import io.balsa.kv.store.auth.AuthStateFormat;
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.codec.CommandReader;
-import io.balsa.kv.store.codec.MalformedCommandException;
+import io.balsa.kv.store.codec.CommandReader.MalformedCommandException;
 import io.balsa.kv.store.command.Authorization;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.Command.BumpRevision;
@@ -38,9 +38,11 @@ import io.balsa.kv.store.index.OrderedKeyValues;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.lease.LeaseClock;
 import io.balsa.kv.store.lease.LeaseCommands;
-import io.balsa.kv.store.lease.LeaseListener;
+import io.balsa.kv.store.lease.LeaseTable.LeaseListener;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.AuthResult;
 import io.balsa.kv.store.model.KvResult.CompactResult;
@@ -57,7 +59,6 @@ import io.balsa.kv.store.model.StateHash;
 import io.balsa.kv.store.model.StoreCounters;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.ValueLoading;
-import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.kv.store.mvcc.MvccStore;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
@@ -92,6 +93,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -820,5 +822,42 @@ public final class KvStore
         }
         sessions.digest(digest);
         return digest.value();
+    }
+
+    /// A point-in-time view of a store, including its history. Backups are written from it and read
+    /// as it.
+    ///
+    /// It does not include client sessions.
+    public interface StoreContent {
+        /// For a lease of which only the id is known.
+        long UNKNOWN_TTL_MILLIS = 60_000;
+
+        /// The revision of the latest write.
+        long revision();
+
+        /// The oldest readable revision; negative if the store was never compacted.
+        long compactedRevision();
+
+        /// Whether the compacted revision is known to have no changes, because a restore has
+        /// skipped to it. Otherwise they are lost, and no watch can start there.
+        default boolean isBumped() {
+            return false;
+        }
+
+        /// The leases, ordered by id.
+        List<Lease> leases() throws IOException;
+
+        /// The users and roles.
+        AuthState auth() throws IOException;
+
+        /// Passes the key-values at the compacted revision to `consumer`, in revision order.
+        void keyValues(Consumer<KeyValue> consumer) throws IOException;
+
+        /// Passes the result of each later change to `consumer`, in order. A deleted key has
+        /// version 0.
+        void changes(Consumer<KeyValue> consumer) throws IOException;
+
+        /// Passes the key-values at a readable revision to `consumer`, in revision order.
+        void keyValuesAt(long revision, Consumer<KeyValue> consumer) throws IOException;
     }
 }

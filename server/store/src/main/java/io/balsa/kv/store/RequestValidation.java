@@ -1,6 +1,6 @@
 package io.balsa.kv.store;
 
-import io.balsa.kv.store.SizeViolation.Part;
+import io.balsa.kv.store.RequestValidation.SizeViolation.Part;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.CommandRules;
 import io.balsa.kv.store.model.Bytes;
@@ -101,5 +101,18 @@ public record RequestValidation(KvLimits limits) {
         return bytes > bytesMax
                 ? Optional.of(new SizeViolation(part, bytes, bytesMax))
                 : Optional.empty();
+    }
+
+    /// Why a request is too large, and by how much.
+    ///
+    /// @param part which part of the request is too large
+    /// @param bytesMax the limit in [KvLimits]
+    public record SizeViolation(Part part, long bytes, long bytesMax) {
+        /// A part of a request with a size limit.
+        public enum Part {
+            KEY,
+            VALUE,
+            REQUEST
+        }
     }
 }

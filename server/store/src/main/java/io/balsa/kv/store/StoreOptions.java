@@ -1,6 +1,6 @@
 package io.balsa.kv.store;
 
-import io.balsa.kv.store.model.SessionLimits;
+import io.balsa.kv.store.model.SessionSerial.SessionLimits;
 
 /// The settings of a [KvStore].
 ///

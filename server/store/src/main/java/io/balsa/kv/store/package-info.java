@@ -1,8 +1,8 @@
 /// The replicated key-value store.
 ///
 /// Start with [KvStore], the state machine. [RequestValidation] checks a request before it is
-/// proposed, and [StoreContent] is the store as a backup sees it. Each subpackage uses only those
-/// listed before it:
+/// proposed, and [KvStore.StoreContent] is the store as a backup sees it. Each subpackage uses only
+/// those listed before it:
 ///
 /// - `model`: keys, operations and results
 /// - `auth`: users and roles

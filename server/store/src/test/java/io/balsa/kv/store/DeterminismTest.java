@@ -7,8 +7,8 @@ import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
-import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.model.SessionSerial;
+import io.balsa.kv.store.model.SessionSerial.SessionLimits;
 import io.balsa.raft.StateDigest;
 
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command.Compact;
-import io.balsa.kv.store.model.SessionLimits;
+import io.balsa.kv.store.model.SessionSerial.SessionLimits;
 import io.balsa.kv.store.snapshot.StateMerger;
 
 import org.junit.jupiter.api.Test;

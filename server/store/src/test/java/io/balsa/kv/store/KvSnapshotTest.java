@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.RangeQuery;
-import io.balsa.kv.store.model.SessionLimits;
+import io.balsa.kv.store.model.SessionSerial.SessionLimits;
 
 import org.junit.jupiter.api.Test;
 

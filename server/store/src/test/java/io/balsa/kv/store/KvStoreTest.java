@@ -8,8 +8,8 @@ import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.kv.store.model.Operation;
-import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.model.SessionSerial;
+import io.balsa.kv.store.model.SessionSerial.SessionLimits;
 import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.testkit.contract.StateMachineContract;
 

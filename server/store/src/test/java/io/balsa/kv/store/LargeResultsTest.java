@@ -7,6 +7,7 @@ import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.DeleteResult;
 import io.balsa.kv.store.model.KvResult.RangeResult;
@@ -18,7 +19,6 @@ import io.balsa.kv.store.model.RangeQuery.RevisionFilter;
 import io.balsa.kv.store.model.RangeQuery.Sort;
 import io.balsa.kv.store.model.RangeQuery.SortBy;
 import io.balsa.kv.store.model.ValueLoading;
-import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.model.EntryId;
 
 import org.junit.jupiter.api.BeforeEach;

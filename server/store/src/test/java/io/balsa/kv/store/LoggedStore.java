@@ -14,9 +14,9 @@ import io.balsa.kv.store.model.Operation.DeleteRange;
 import io.balsa.kv.store.model.Operation.Put;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.RevisionChanges;
-import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.model.SessionSerial;
-import io.balsa.kv.store.mvcc.CompactedRevisionException;
+import io.balsa.kv.store.model.SessionSerial.SessionLimits;
+import io.balsa.kv.store.mvcc.KeyChangeLog.CompactedRevisionException;
 import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.model.EntryId;
 

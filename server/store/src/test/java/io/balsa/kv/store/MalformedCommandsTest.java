@@ -3,13 +3,13 @@ package io.balsa.kv.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.store.codec.CommandReader;
-import io.balsa.kv.store.codec.MalformedCommandException;
+import io.balsa.kv.store.codec.CommandReader.MalformedCommandException;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
 import io.balsa.kv.store.command.Command.RaiseVersion;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.Problem;
-import io.balsa.kv.store.model.SessionLimits;
+import io.balsa.kv.store.model.SessionSerial.SessionLimits;
 
 import org.junit.jupiter.api.Test;
 

@@ -11,6 +11,7 @@ import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.Compare.Relation;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
@@ -28,7 +29,6 @@ import io.balsa.kv.store.model.RangeQuery.RevisionFilter;
 import io.balsa.kv.store.model.RangeQuery.SortBy;
 import io.balsa.kv.store.model.RangeQuery.Span;
 import io.balsa.kv.store.model.SessionSerial;
-import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.model.EntryId;
 
 import org.jspecify.annotations.Nullable;

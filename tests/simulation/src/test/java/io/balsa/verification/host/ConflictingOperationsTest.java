@@ -8,7 +8,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.RaftNode;
-import io.balsa.raft.host.HostOptions;
+import io.balsa.raft.host.HostSetup.HostOptions;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.history.Register;

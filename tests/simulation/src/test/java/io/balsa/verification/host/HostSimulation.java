@@ -1,7 +1,7 @@
 package io.balsa.verification.host;
 
 import io.balsa.raft.RaftHost;
-import io.balsa.raft.host.HostOptions;
+import io.balsa.raft.host.HostSetup.HostOptions;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.checker.Violation;

@@ -3,7 +3,7 @@ package io.balsa.verification.host;
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.core.Message;
-import io.balsa.raft.host.HostOptions;
+import io.balsa.raft.host.HostSetup.HostOptions;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;

@@ -133,10 +133,10 @@ class StorageBugsTest {
         BUGS.assertFound(
                 PlantedBug.inFile(
                         "a backup that meets a damaged block ends with an internal error",
-                        "server/app/src/main/java/io/balsa/server/api/etcd/EtcdErrors.java",
+                        "server/app/src/main/java/io/balsa/server/api/binding/GrpcService.java",
                         new Change(
                                 "case ValueUnavailableException damage"
-                                        + " -> exception(RequestFailure.of(damage));",
+                                        + " -> exception(RequestFailure.of(damage), status);",
                                 "")),
                 NoInternalErrors.class);
     }

@@ -8,10 +8,10 @@ import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.files.ValueCache;
 import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.model.EntryId;
 

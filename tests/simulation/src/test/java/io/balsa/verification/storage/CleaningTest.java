@@ -7,9 +7,9 @@ import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.ValueUnavailableException;
-import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.DiskFullException;
 

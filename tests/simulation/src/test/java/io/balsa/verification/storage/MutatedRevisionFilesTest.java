@@ -13,7 +13,7 @@ import io.balsa.kv.store.files.RevisionFileReport;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.ValueUnavailableException;
-import io.balsa.kv.store.mvcc.CompactedRevisionException;
+import io.balsa.kv.store.mvcc.KeyChangeLog.CompactedRevisionException;
 import io.balsa.raft.model.EntryId;
 
 import org.junit.jupiter.api.BeforeEach;

@@ -4,16 +4,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.DSYNC;
+import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.spi.CorruptLogException;
+import io.balsa.raft.spi.DiskFullException;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -456,6 +462,159 @@ public final class DataDirectory implements AutoCloseable {
                 throw new IllegalArgumentException();
             }
             return parts[1];
+        }
+    }
+
+    /// The exclusive use of a directory, through a lock on a file in it that contains the holder's
+    /// pid.
+    static final class DirectoryLock implements Closeable {
+        static final String FILE = "LOCK";
+
+        /// After the pid, because Windows lets no other process read what is locked.
+        private static final int LOCKED_BYTE = 32;
+
+        /// A second attempt must not open the file: POSIX releases the lock when any handle is
+        /// closed.
+        private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+
+        private final Path directory;
+        private final FileChannel file;
+
+        private DirectoryLock(Path directory, FileChannel file) {
+            this.directory = directory;
+            this.file = file;
+        }
+
+        /// @throws IOException if the directory is in use; the message says by which process
+        static DirectoryLock acquire(Path path) throws IOException {
+            var directory = path.toRealPath();
+            var pid = Long.toString(ProcessHandle.current().pid());
+            if (!HELD.add(directory)) {
+                throw inUse(path, pid);
+            }
+            FileChannel file = null;
+            try {
+                file = FileChannel.open(directory.resolve(FILE), CREATE, READ, WRITE);
+                if (!tryLock(file)) {
+                    var holder = ByteBuffer.allocate(LOCKED_BYTE);
+                    file.read(holder, 0);
+                    throw inUse(path, UTF_8.decode(holder.flip()).toString().strip());
+                }
+                file.truncate(0);
+                file.write(UTF_8.encode(pid + "\n"), 0);
+                return new DirectoryLock(directory, file);
+            } catch (IOException | RuntimeException failure) {
+                try (var unused = file) {
+                    throw failure;
+                } finally {
+                    HELD.remove(directory);
+                }
+            }
+        }
+
+        private static boolean tryLock(FileChannel file) throws IOException {
+            try {
+                return file.tryLock(LOCKED_BYTE, 1, false) != null;
+            } catch (OverlappingFileLockException byAnotherClassLoader) {
+                return false;
+            }
+        }
+
+        private static IOException inUse(Path path, String pid) {
+            return new IOException(
+                    "%s is in use by %s: stop it first, or use another directory"
+                            .formatted(path, pid.isEmpty() ? "another process" : "process " + pid));
+        }
+
+        @Override
+        public synchronized void close() throws IOException {
+            if (file.isOpen()) {
+                try {
+                    file.close();
+                } finally {
+                    HELD.remove(directory);
+                }
+            }
+        }
+    }
+
+    /// A [FileDisk] whose directory is created with its first file. Until then, it costs no fsync.
+    static final class LazyDisk implements Disk {
+        private final Path directory;
+        private volatile @Nullable Disk disk;
+
+        LazyDisk(Path directory) throws IOException {
+            this.directory = directory;
+            disk = Files.isDirectory(directory) ? FileDisk.open(directory) : null;
+        }
+
+        private synchronized Disk created() throws IOException {
+            var opened = disk;
+            if (opened == null) {
+                try {
+                    opened = FileDisk.open(directory);
+                } catch (IOException failure) {
+                    throw FileDisk.isFull(failure) ? full() : failure;
+                }
+                disk = opened;
+            }
+            return opened;
+        }
+
+        private IOException full() {
+            return new DiskFullException(
+                    "the disk is full: cannot create %s; free up disk space".formatted(directory));
+        }
+
+        @Override
+        public DiskFile open(String name) throws IOException {
+            return created().open(name);
+        }
+
+        @Override
+        public DiskFile create(String name, long bytes) throws IOException {
+            return created().create(name, bytes);
+        }
+
+        @Override
+        public GrowingFile grow(String name) throws IOException {
+            return created().grow(name);
+        }
+
+        @Override
+        public void rename(String from, String to) throws IOException {
+            created().rename(from, to);
+        }
+
+        @Override
+        public long freeBytes() {
+            var opened = disk;
+            return opened == null ? Long.MAX_VALUE : opened.freeBytes();
+        }
+
+        @Override
+        public boolean exists(String name) throws IOException {
+            var opened = disk;
+            return opened != null && opened.exists(name);
+        }
+
+        @Override
+        public List<String> list() throws IOException {
+            var opened = disk;
+            return opened == null ? List.of() : opened.list();
+        }
+
+        @Override
+        public void delete(String name) throws IOException {
+            var opened = disk;
+            if (opened != null) {
+                opened.delete(name);
+            }
+        }
+
+        @Override
+        public String toString() {
+            return directory.toString();
         }
     }
 }

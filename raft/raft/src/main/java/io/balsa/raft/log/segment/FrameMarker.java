@@ -2,6 +2,8 @@ package io.balsa.raft.log.segment;
 
 import static io.balsa.raft.log.segment.LogFormat.SLOT_BYTES;
 
+import io.balsa.raft.log.segment.Frame.FrameContent;
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;

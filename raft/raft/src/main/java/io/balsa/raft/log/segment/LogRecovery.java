@@ -5,6 +5,7 @@ import static io.balsa.raft.log.segment.LogFormat.corruption;
 
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.segment.RecordHeader.RecordKind;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.LogSlice;

@@ -3,6 +3,7 @@ package io.balsa.raft.log.shared;
 import static io.balsa.raft.core.Check.check;
 
 import io.balsa.raft.log.MembershipFormat;
+import io.balsa.raft.log.shared.GroupIndex.GroupState;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.LogSlice;
 import io.balsa.raft.model.MembershipEntry;

@@ -2,6 +2,7 @@ package io.balsa.raft.log.shared;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.raft.log.shared.GroupIndex.GroupState;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;

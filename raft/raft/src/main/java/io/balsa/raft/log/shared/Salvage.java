@@ -3,6 +3,7 @@ package io.balsa.raft.log.shared;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.segment.IntactEntries;
 import io.balsa.raft.log.segment.SegmentedLog;
+import io.balsa.raft.log.shared.GroupIndex.GroupState;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.raft.spi.Entry;

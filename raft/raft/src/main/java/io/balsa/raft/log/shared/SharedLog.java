@@ -5,6 +5,7 @@ import static io.balsa.raft.core.Check.check;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.QuarantinedFiles;
 import io.balsa.raft.log.repair.LogFiles;
+import io.balsa.raft.log.shared.GroupIndex.GroupState;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.raft.spi.DiskFullException;

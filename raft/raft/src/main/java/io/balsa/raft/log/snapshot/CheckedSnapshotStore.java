@@ -1,8 +1,11 @@
 package io.balsa.raft.log.snapshot;
 
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.ConcurrentUseCheck;
+import io.balsa.raft.log.CheckedLogStore.ConcurrentUseCheck;
 import io.balsa.raft.log.ContractViolation;
+import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
+import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
+import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotDraft;
 
 import org.jspecify.annotations.Nullable;
 

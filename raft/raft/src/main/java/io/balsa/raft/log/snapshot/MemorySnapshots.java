@@ -3,6 +3,9 @@ package io.balsa.raft.log.snapshot;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
+import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
+import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotDraft;
 
 import org.jspecify.annotations.Nullable;
 

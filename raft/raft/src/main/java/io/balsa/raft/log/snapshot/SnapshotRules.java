@@ -77,4 +77,14 @@ public final class SnapshotRules {
                                 + " discarded")
                         .formatted(id, checksum));
     }
+
+    /// A delta cannot be applied, because entries between the latest snapshot and the delta are
+    /// missing.
+    public static final class SnapshotGapException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        public SnapshotGapException(String message) {
+            super(message);
+        }
+    }
 }

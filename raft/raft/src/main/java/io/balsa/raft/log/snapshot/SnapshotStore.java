@@ -5,6 +5,8 @@ import io.balsa.raft.core.SnapshotMetadata;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
 
 /// A member's snapshots: the latest complete one, and unfinished ones.
 ///
@@ -69,4 +71,89 @@ public interface SnapshotStore extends AutoCloseable {
 
     @Override
     void close() throws IOException;
+
+    /// A snapshot that is being received from another member, sequentially. Not thread-safe.
+    ///
+    /// Received data is fsynced at intervals. So after a restart, the transfer resumes close to
+    /// where it stopped: see [SnapshotStore#receive].
+    interface IncomingSnapshot extends AutoCloseable {
+        /// The id of the snapshot.
+        SnapshotId id();
+
+        /// The number of received bytes, which is the position of the next ones.
+        long received();
+
+        /// Adds the next bytes, at [#received()].
+        ///
+        /// @throws IllegalArgumentException when the snapshot would be longer than its id says
+        /// @throws io.balsa.raft.spi.DiskFullException when there is no space; then close this,
+        ///   call [SnapshotStore#receive] again, and continue at its [#received()]
+        /// @throws IOException when the disk failed; then do the same
+        void write(ByteBuffer bytes) throws IOException;
+
+        /// Checks that the snapshot is complete and matches its id, then makes it the latest one,
+        /// like [SnapshotDraft#finish()].
+        ///
+        /// @throws CorruptSnapshotException when it does not match; it is deleted, and the transfer
+        ///   must start again
+        /// @throws IllegalStateException when it is incomplete
+        void finish() throws IOException;
+
+        /// Stops receiving, unless the snapshot is finished. The data is kept so that the transfer
+        /// can resume.
+        @Override
+        void close() throws IOException;
+    }
+
+    /// A snapshot that is being written. Not thread-safe. It is invisible until [#finish()], and a
+    /// crash discards it.
+    ///
+    /// After an exception, close it and begin another one.
+    interface SnapshotDraft extends AutoCloseable {
+        /// Takes the content. The store buffers it, so small writes are fine. Closing the stream
+        /// has no effect: call [#finish()].
+        ///
+        /// Writes throw [io.balsa.raft.spi.DiskFullException] when there is no space.
+        OutputStream stream();
+
+        /// Makes the snapshot durable and then the latest one, atomically. After a crash before
+        /// this returns, the latest one is the old or the new one. If a snapshot of a later entry
+        /// was finished meanwhile, that one stays the latest.
+        ///
+        /// @return the id of the whole snapshot; after [SnapshotStore#extend], with what was there
+        ///   before
+        /// @throws io.balsa.raft.spi.DiskFullException when there is no space
+        SnapshotId finish() throws IOException;
+
+        /// Deletes the snapshot, unless it is finished.
+        @Override
+        void close() throws IOException;
+    }
+
+    /// What the latest snapshot consists of: a base, and the deltas after it.
+    ///
+    /// @param baseBytes the size of the base
+    /// @param deltas how many deltas follow it
+    /// @param deltaBytes the size of all deltas together
+    record SnapshotChain(long baseBytes, int deltas, long deltaBytes) {
+        /// No snapshot at all.
+        public static final SnapshotChain NONE = new SnapshotChain(0, 0, 0);
+
+        /// A snapshot without deltas.
+        public static SnapshotChain base(long bytes) {
+            return new SnapshotChain(bytes, 0, 0);
+        }
+
+        /// This one, with one more delta.
+        public SnapshotChain with(long bytes) {
+            return new SnapshotChain(baseBytes, deltas + 1, deltaBytes + bytes);
+        }
+
+        @Override
+        public String toString() {
+            return deltas == 0
+                    ? "%,d bytes".formatted(baseBytes)
+                    : "%,d bytes, and %,d in %,d deltas".formatted(baseBytes, deltaBytes, deltas);
+        }
+    }
 }

@@ -1,9 +1,10 @@
 /// Snapshots: the state after some entry, which replaces all entries up to it.
 ///
 /// Start with [SnapshotStore], the contract. A new snapshot is either written here
-/// ([SnapshotDraft]) or received from another member ([IncomingSnapshot]). When finished, it is a
-/// [SnapshotFile] and never changes. `DiskSnapshots` is the durable store, described in
-/// docs/internals/snapshot-format.md. [MemorySnapshots] keeps them in memory.
+/// ([SnapshotStore.SnapshotDraft]) or received from another member
+/// ([SnapshotStore.IncomingSnapshot]). When finished, it is a [SnapshotFile] and never changes.
+/// `DiskSnapshots` is the durable store, described in docs/internals/snapshot-format.md.
+/// [MemorySnapshots] keeps them in memory.
 @NullMarked
 package io.balsa.raft.log.snapshot;
 

@@ -2,6 +2,9 @@ package io.balsa.raft.node.digest;
 
 import io.balsa.raft.spi.Entry;
 
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+
 /// A digest of applied entries, in *spans*. On all members, a new span begins after each entry
 /// whose index is a multiple of [#SPAN_ENTRIES]. Runs on the apply lane only.
 ///
@@ -50,5 +53,29 @@ public final class EntriesDigest {
     /// Whether the entry at `index` ends a span.
     public static boolean isEnd(long index) {
         return index % SPAN_ENTRIES == 0;
+    }
+
+    /// Computes the CRC32C of payloads, one at a time. Does not change the buffers.
+    public static final class PayloadChecksum {
+        private static final int CHUNK_BYTES = 4_096;
+
+        private final CRC32C checksum = new CRC32C();
+        private byte[] chunk = new byte[0];
+
+        /// Copies through a reusable array; the JDK would allocate a copy of a read-only buffer
+        /// each time.
+        public int of(ByteBuffer payload) {
+            checksum.reset();
+            if (chunk.length < Math.min(CHUNK_BYTES, payload.remaining())) {
+                chunk = new byte[Math.min(CHUNK_BYTES, 2 * payload.remaining())];
+            }
+            var end = payload.limit();
+            for (var at = payload.position(); at < end; at += chunk.length) {
+                var count = Math.min(chunk.length, end - at);
+                payload.get(at, chunk, 0, count);
+                checksum.update(chunk, 0, count);
+            }
+            return (int) checksum.getValue();
+        }
     }
 }

@@ -2,7 +2,7 @@ package io.balsa.raft.node.hosting;
 
 import io.balsa.raft.RaftState;
 import io.balsa.raft.node.NodeLimits;
-import io.balsa.raft.node.SnapshotTransferLimits;
+import io.balsa.raft.node.SnapshotOptions.SnapshotTransferLimits;
 
 import org.slf4j.Logger;
 

@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 /// The event loop's queues; any thread may add to them. Requests and peer messages are bounded. The
 /// member's own events are not, because losing one would stall it; nor are operator requests,
@@ -335,5 +337,32 @@ public final class Inbox<R> {
             return all.bytes();
         }
         return request instanceof Item.TimedProposal<?> timed ? bytes(timed.proposal()) : 0;
+    }
+
+    /// A fire-and-forget operator request to the core. It is never dropped, and is queued at most
+    /// once: further calls before it is processed are coalesced.
+    public static final class OperatorRequest {
+        private final Inbox<?> inbox;
+        private final Supplier<Event> event;
+        private final AtomicBoolean isWaiting = new AtomicBoolean();
+
+        /// @param event creates the event when it is processed
+        public OperatorRequest(Inbox<?> inbox, Supplier<Event> event) {
+            this.inbox = inbox;
+            this.event = event;
+        }
+
+        /// Queues the request. Can be called on any thread.
+        public void submit() {
+            if (isWaiting.compareAndSet(false, true)) {
+                inbox.put(new Inbox.Item.OperatorEvent<>(this));
+            }
+        }
+
+        /// Called on the event loop. A later call queues the request again.
+        Event take() {
+            isWaiting.set(false);
+            return event.get();
+        }
     }
 }

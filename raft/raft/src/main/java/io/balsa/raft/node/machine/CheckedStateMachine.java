@@ -3,10 +3,10 @@ package io.balsa.raft.node.machine;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
-import io.balsa.raft.log.ConcurrentUseCheck;
+import io.balsa.raft.log.CheckedLogStore.ConcurrentUseCheck;
 import io.balsa.raft.log.ContractViolation;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.digest.PayloadChecksum;
+import io.balsa.raft.node.digest.EntriesDigest.PayloadChecksum;
 import io.balsa.raft.spi.Entry;
 
 import org.jspecify.annotations.Nullable;

@@ -7,8 +7,8 @@ import io.balsa.raft.RequestId;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.runtime.Callbacks;
-import io.balsa.raft.node.session.SessionState;
 import io.balsa.raft.node.session.SessionTable;
+import io.balsa.raft.node.session.SessionTable.SessionState;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.StateFiles;
 

@@ -1,7 +1,7 @@
 package io.balsa.raft.node.session;
 
-import io.balsa.raft.node.session.SessionState.Evicted;
-import io.balsa.raft.node.session.SessionState.Writes;
+import io.balsa.raft.node.session.SessionTable.SessionState.Evicted;
+import io.balsa.raft.node.session.SessionTable.SessionState.Writes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +10,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// Client sessions with the outcomes of their commands, and the tombstones of evicted sessions
 /// (Raft thesis §6.3). Part of a state machine, so not thread-safe.
@@ -219,5 +221,52 @@ public final class SessionTable<K, V> {
     public void evictTombstone() {
         tombstones.removeFirst();
         evicted = new Evicted(evicted.revision(), true);
+    }
+
+    /// The state of one session. Only its [SessionTable] changes it.
+    public static final class SessionState<K, V> {
+        /// What had been evicted of a table at some point.
+        ///
+        /// @param revision no evicted session had a write after this revision
+        /// @param hasLostTombstones the names of some evicted sessions are no longer known
+        public record Evicted(long revision, boolean hasLostTombstones) {
+            static final Evicted NOTHING = new Evicted(0, false);
+        }
+
+        /// What must be retained about a session's writes when it is evicted.
+        ///
+        /// @param lastRevision the revision after the last write
+        /// @param needsTombstone one of them had no `seenRevision`
+        public record Writes(long lastRevision, boolean needsTombstone) {
+            static final Writes NONE = new Writes(0, false);
+        }
+
+        /// A point-in-time copy of a session.
+        public record Frozen<K, V>(
+                K name,
+                Evicted beforeOpening,
+                Writes writes,
+                long floor,
+                SortedMap<Long, V> outcomes) {}
+
+        final K name;
+
+        /// An earlier session of the same name may be among these.
+        final Evicted beforeOpening;
+
+        final TreeMap<Long, V> outcomes = new TreeMap<>();
+        Writes writes = Writes.NONE;
+
+        /// All outcomes below this serial have been discarded.
+        long floor;
+
+        SessionState(K name, Evicted beforeOpening) {
+            this.name = name;
+            this.beforeOpening = beforeOpening;
+        }
+
+        Frozen<K, V> freeze() {
+            return new Frozen<>(name, beforeOpening, writes, floor, new TreeMap<>(outcomes));
+        }
     }
 }

@@ -1,9 +1,9 @@
 package io.balsa.raft.node.snapshot;
 
-import static io.balsa.raft.node.metrics.SnapshotMerge.Failure.MERGE_BASELINE_MISSING;
-import static io.balsa.raft.node.metrics.SnapshotMerge.Failure.MERGE_BASELINE_PATH_MISSING;
-import static io.balsa.raft.node.metrics.SnapshotMerge.Failure.MERGE_BASELINE_PATH_REQUIRED;
-import static io.balsa.raft.node.metrics.SnapshotMerge.Failure.MERGE_UNKNOWN;
+import static io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure.MERGE_BASELINE_MISSING;
+import static io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure.MERGE_BASELINE_PATH_MISSING;
+import static io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure.MERGE_BASELINE_PATH_REQUIRED;
+import static io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure.MERGE_UNKNOWN;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -12,10 +12,12 @@ import io.balsa.raft.Incremental;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.SnapshotStore;
-import io.balsa.raft.node.MergePolicy;
+import io.balsa.raft.node.SnapshotOptions.MergePolicy;
 import io.balsa.raft.node.metrics.Observer;
-import io.balsa.raft.node.metrics.SnapshotMerge;
+import io.balsa.raft.node.metrics.Observer.SnapshotMerge;
 import io.balsa.raft.node.runtime.Nanos;
+import io.balsa.raft.node.snapshot.InstallFailure.LogFields;
+import io.balsa.raft.node.snapshot.SnapshotBuilder.StoppableOutput;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -1,12 +1,16 @@
 package io.balsa.raft.node.snapshot;
 
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
-import io.balsa.raft.log.snapshot.SnapshotGapException;
+import io.balsa.raft.log.snapshot.SnapshotRules.SnapshotGapException;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.event.Level;
 
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /// A snapshot could not be received or restored. Log lines give the reason in fields that alerts
 /// can match; docs/operate/operations.md lists them.
@@ -56,5 +60,36 @@ public record InstallFailure(IOException reason, long baseIndex, long appliedInd
                 .filter(code -> message.startsWith(code + ":"))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /// The structured fields of a log line. An application may have SLF4J 1.7, which has no API for
+    /// them: there they become part of the message.
+    public static final class LogFields {
+        private final Map<String, Object> fields = new LinkedHashMap<>();
+
+        LogFields add(String key, Object value) {
+            fields.put(key, value);
+            return this;
+        }
+
+        /// Logs a line with these fields.
+        ///
+        /// @param level `INFO` or higher
+        public void log(Logger log, Level level, String message, @Nullable Throwable cause) {
+            try {
+                var line = log.atLevel(level).setCause(cause);
+                for (var field : fields.entrySet()) {
+                    line = line.addKeyValue(field.getKey(), field.getValue());
+                }
+                line.log(message);
+            } catch (NoSuchMethodError olderSlf4j) {
+                var line = message + " " + fields;
+                switch (level) {
+                    case ERROR -> log.error(line, cause);
+                    case WARN -> log.warn(line, cause);
+                    default -> log.info(line, cause);
+                }
+            }
+        }
     }
 }

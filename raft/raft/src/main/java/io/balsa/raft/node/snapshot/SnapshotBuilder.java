@@ -7,14 +7,15 @@ import io.balsa.raft.StateView;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.PersistedState;
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.snapshot.SnapshotDraft;
 import io.balsa.raft.log.snapshot.SnapshotStore;
+import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotDraft;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.NodeLimits;
-import io.balsa.raft.node.SnapshotPolicy;
+import io.balsa.raft.node.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.metrics.Observer;
-import io.balsa.raft.node.metrics.SnapshotSave;
+import io.balsa.raft.node.metrics.Observer.SnapshotSave;
+import io.balsa.raft.node.runtime.Callbacks;
 import io.balsa.raft.node.runtime.Nanos;
 import io.balsa.raft.spi.EntrySizeTable;
 
@@ -22,13 +23,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -318,5 +322,35 @@ public final class SnapshotBuilder {
 
     private static RaftException.Stopped stopped() {
         return new RaftException.Stopped("the member has stopped", false);
+    }
+
+    /// The stream of a snapshot that is being written. Fails when the member stops, or restores
+    /// another.
+    static final class StoppableOutput extends FilterOutputStream {
+        private final BooleanSupplier isStopping;
+
+        StoppableOutput(OutputStream content, BooleanSupplier isStopping) {
+            super(content);
+            this.isStopping = isStopping;
+        }
+
+        void checkNotStopping() throws IOException {
+            Callbacks.clearInterrupt();
+            if (isStopping.getAsBoolean()) {
+                throw new IOException("the snapshot was aborted");
+            }
+        }
+
+        @Override
+        public void write(int octet) throws IOException {
+            checkNotStopping();
+            out.write(octet);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            checkNotStopping();
+            out.write(bytes, offset, length);
+        }
     }
 }

@@ -3,14 +3,14 @@ package io.balsa.raft.node.snapshot;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.core.Event;
-import io.balsa.raft.log.snapshot.IncomingSnapshot;
+import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerMessage.SnapshotAck;
 import io.balsa.raft.node.PeerMessage.SnapshotOffer;
 import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.metrics.Observer;
-import io.balsa.raft.node.metrics.TransferStep;
+import io.balsa.raft.node.metrics.Observer.TransferStep;
 import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.spi.StateFiles.File;
 

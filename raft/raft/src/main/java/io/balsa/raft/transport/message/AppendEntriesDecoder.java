@@ -9,6 +9,7 @@ import io.balsa.raft.model.LogSlice;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.spi.Entry;
+import io.balsa.raft.transport.message.MessageDecoder.FramePayloads;
 import io.balsa.raft.transport.protocol.MalformedFrame;
 import io.balsa.raft.transport.v1.Wire;
 

@@ -2,7 +2,8 @@ package io.balsa.raft.transport.protocol;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.balsa.raft.transport.protocol.ProtocolDetector.Verdict;
+import io.balsa.raft.transport.protocol.InboundStreams.ProtocolDetector;
+import io.balsa.raft.transport.protocol.InboundStreams.ProtocolDetector.Verdict;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

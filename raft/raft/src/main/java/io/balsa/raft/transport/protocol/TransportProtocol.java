@@ -58,4 +58,15 @@ public interface TransportProtocol extends Transport.Protocol {
         /// The stream has ended, for whatever reason. The last call.
         void onClosed(Disconnect disconnect);
     }
+
+    /// Sends frames to one other process, in order. Runs on the event loop only.
+    interface FrameStream {
+        /// Whether another frame can be written without buffering it.
+        boolean isReady();
+
+        void write(OutboundFrame frame);
+
+        /// Closes the stream, and tells the other side why, if the protocol allows that.
+        void close(CloseReason closeReason, String why);
+    }
 }

@@ -1,11 +1,12 @@
 package io.balsa.raft.transport.socket;
 
-import io.balsa.raft.transport.TransportLimits;
-import io.balsa.raft.transport.TransportTiming;
+import io.balsa.raft.transport.TransportOptions.TransportLimits;
+import io.balsa.raft.transport.TransportOptions.TransportTiming;
 import io.balsa.raft.transport.protocol.ScratchBuffer;
 import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.raft.transport.protocol.TrafficKind;
 import io.balsa.raft.transport.protocol.TransportProtocol;
+import io.balsa.raft.transport.socket.AddressBook.PossibleAddresses;
 import io.balsa.raft.transport.socket.SourceAddressCheck.Resolver;
 import io.netty.channel.EventLoop;
 

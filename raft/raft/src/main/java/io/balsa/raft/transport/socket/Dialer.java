@@ -3,6 +3,7 @@ package io.balsa.raft.transport.socket;
 import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.protocol.Disconnect;
 import io.balsa.raft.transport.protocol.SocketFamily;
+import io.balsa.raft.transport.socket.AddressBook.PossibleAddresses;
 
 import org.jspecify.annotations.Nullable;
 

@@ -9,6 +9,7 @@ import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.raft.transport.message.OutboundMessage;
 import io.balsa.raft.transport.protocol.TrafficKind;
 import io.balsa.raft.transport.socket.AddressBook.Advertised;
+import io.balsa.raft.transport.socket.AddressBook.PossibleAddresses;
 
 import org.jspecify.annotations.Nullable;
 

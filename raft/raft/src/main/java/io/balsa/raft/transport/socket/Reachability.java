@@ -7,6 +7,7 @@ import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.raft.transport.protocol.Disconnect;
 import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.raft.transport.protocol.TrafficKind;
+import io.balsa.raft.transport.socket.AddressBook.PossibleAddresses;
 import io.balsa.raft.transport.v1.Wire.Hello;
 import io.netty.channel.EventLoop;
 

@@ -16,11 +16,11 @@ import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.raft.transport.TransportOptions;
 import io.balsa.raft.transport.TransportStatistics;
 import io.balsa.raft.transport.message.OutboundMessage;
-import io.balsa.raft.transport.protocol.PeerTls;
 import io.balsa.raft.transport.protocol.ScratchBuffer;
-import io.balsa.raft.transport.protocol.SocketEventLoop;
 import io.balsa.raft.transport.protocol.SocketFamily;
 import io.balsa.raft.transport.protocol.SocketSettings;
+import io.balsa.raft.transport.protocol.SocketSettings.PeerTls;
+import io.balsa.raft.transport.protocol.SocketSettings.SocketEventLoop;
 import io.balsa.raft.transport.protocol.TransportProtocol;
 
 import org.slf4j.Logger;

@@ -1,10 +1,13 @@
 package io.balsa.raft.transport.socket;
 
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.transport.TransportOptions.TransportLimits;
+import io.balsa.raft.transport.TransportOptions.TransportTiming;
 import io.balsa.raft.transport.message.MessageEncoder;
 import io.balsa.raft.transport.message.OutboundMessage;
 import io.balsa.raft.transport.protocol.Disconnect;
 import io.balsa.raft.transport.protocol.TrafficKind;
+import io.balsa.raft.transport.socket.AddressBook.PossibleAddresses;
 import io.balsa.raft.transport.v1.Wire.Hello;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
@@ -12,10 +15,13 @@ import io.netty.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.random.RandomGenerator;
 
 /// Sends one kind of traffic to one member, and reconnects as often as necessary. Any thread may
 /// send. Everything else runs on the event loop.
@@ -190,6 +196,103 @@ final class TrafficSender implements OutboundConnection.Owner {
         }
         if (connection != null) {
             connection.close();
+        }
+    }
+
+    /// The bounded FIFO queue of messages for one member. Any thread adds messages, and the event
+    /// loop removes them.
+    ///
+    /// It holds references to the log's payloads, which are copied only when a frame is written.
+    static final class SendQueue {
+        /// What happened to a message.
+        enum Verdict {
+            QUEUED,
+            /// Dropped: the first message to find the queue full.
+            FULL_NOW,
+            /// Dropped like those before it, because the queue is full or closed.
+            DROPPED
+        }
+
+        private final TransportLimits limits;
+        private final ArrayDeque<OutboundMessage> messages = new ArrayDeque<>();
+        private long bytes;
+        private boolean shut = true;
+        private boolean overflowed;
+
+        SendQueue(TransportLimits limits) {
+            this.limits = limits;
+        }
+
+        synchronized Verdict offer(OutboundMessage message) {
+            if (shut) {
+                return Verdict.DROPPED;
+            }
+            if (!messages.isEmpty()
+                    && (messages.size() >= limits.queuedMessagesMax()
+                            || bytes + message.bytes() > limits.queuedBytesMax())) {
+                var isFirst = !overflowed;
+                overflowed = true;
+                return isFirst ? Verdict.FULL_NOW : Verdict.DROPPED;
+            }
+            messages.add(message);
+            bytes += message.bytes();
+            return Verdict.QUEUED;
+        }
+
+        /// Removes enough messages for one frame; none if the queue is empty.
+        synchronized List<OutboundMessage> take() {
+            var taken = new ArrayList<OutboundMessage>();
+            var remaining = (long) limits.frameBytesTarget();
+            for (var next = messages.peek(); next != null; next = messages.peek()) {
+                remaining -= next.bytes();
+                if (remaining < 0 && !taken.isEmpty()) {
+                    break;
+                }
+                taken.add(messages.remove());
+                bytes -= next.bytes();
+            }
+            overflowed &= !messages.isEmpty();
+            return taken;
+        }
+
+        synchronized void open() {
+            shut = false;
+        }
+
+        /// Drops all messages, and further ones until the queue is opened. Returns how many were
+        /// dropped.
+        synchronized int shut() {
+            var dropped = messages.size();
+            shut = true;
+            messages.clear();
+            bytes = 0;
+            overflowed = false;
+            return dropped;
+        }
+    }
+
+    /// Exponential reconnection backoff, capped, with jitter so that members do not reconnect in
+    /// waves.
+    static final class RedialBackoff {
+        private final TransportTiming timing;
+        private final RandomGenerator random;
+        private long nextNanos;
+
+        RedialBackoff(TransportTiming timing, RandomGenerator random) {
+            this.timing = timing;
+            this.random = random;
+            reset();
+        }
+
+        /// The next delay in nanoseconds: between half and all of the current backoff.
+        long next() {
+            var due = nextNanos;
+            nextNanos = Math.min(timing.backoffMaxNanos(), due * 2);
+            return due / 2 + random.nextLong(due / 2 + 1);
+        }
+
+        void reset() {
+            nextNanos = timing.backoffMinNanos();
         }
     }
 }

@@ -8,7 +8,7 @@
 ///                        Receivers ◄── InboundConnection ◄── ConnectionFilter ◄─┘
 /// ```
 ///
-/// Everything after a [SendQueue] runs on one event loop and needs no locks.
+/// Everything after a [TrafficSender.SendQueue] runs on one event loop and needs no locks.
 @NullMarked
 package io.balsa.raft.transport.socket;
 

@@ -3,6 +3,7 @@ package io.balsa.raft.log.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.log.MembershipFormat;
+import io.balsa.raft.log.segment.Frame.FrameContent;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;

@@ -19,7 +19,7 @@ import io.balsa.raft.node.InProcessTransport;
 import io.balsa.raft.node.LocalGroup;
 import io.balsa.raft.node.ManualRuntime;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.SnapshotPolicy;
+import io.balsa.raft.node.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.loop.RestoredState;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;

@@ -3,6 +3,8 @@ package io.balsa.raft.node.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Named.named;
 
+import io.balsa.raft.node.loop.RequestAdmission.BudgetedRead;
+
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

@@ -6,6 +6,7 @@ import io.balsa.raft.core.Event;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.node.ManualClockGroup;
+import io.balsa.raft.node.loop.Timers.CoreTimer;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,10 @@
 package io.balsa.raft.node.snapshot;
 
-import static io.balsa.raft.node.metrics.SnapshotMerge.Failure.MERGE_BASELINE_MISSING;
-import static io.balsa.raft.node.metrics.SnapshotMerge.Failure.MERGE_BASELINE_PATH_MISSING;
-import static io.balsa.raft.node.metrics.SnapshotMerge.Failure.MERGE_BASELINE_PATH_REQUIRED;
-import static io.balsa.raft.node.metrics.SnapshotMerge.Failure.MERGE_INJECTED_FAILURE;
-import static io.balsa.raft.node.metrics.SnapshotMerge.Failure.MERGE_UNKNOWN;
+import static io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure.MERGE_BASELINE_MISSING;
+import static io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure.MERGE_BASELINE_PATH_MISSING;
+import static io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure.MERGE_BASELINE_PATH_REQUIRED;
+import static io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure.MERGE_INJECTED_FAILURE;
+import static io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure.MERGE_UNKNOWN;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,20 +13,20 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.raft.Incremental;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.disk.FileDisk;
-import io.balsa.raft.log.snapshot.IncomingSnapshot;
-import io.balsa.raft.log.snapshot.SnapshotChain;
-import io.balsa.raft.log.snapshot.SnapshotDraft;
 import io.balsa.raft.log.snapshot.SnapshotFile;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotStore;
+import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
+import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
+import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotDraft;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.node.LocalGroup;
-import io.balsa.raft.node.MergePolicy;
+import io.balsa.raft.node.SnapshotOptions.MergePolicy;
 import io.balsa.raft.node.metrics.Observer;
-import io.balsa.raft.node.metrics.SnapshotMerge;
-import io.balsa.raft.node.metrics.SnapshotMerge.Trigger;
+import io.balsa.raft.node.metrics.Observer.SnapshotMerge;
+import io.balsa.raft.node.metrics.Observer.SnapshotMerge.Trigger;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;

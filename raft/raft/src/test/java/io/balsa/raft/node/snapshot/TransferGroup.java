@@ -6,8 +6,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.snapshot.SnapshotDraft;
 import io.balsa.raft.log.snapshot.SnapshotStore;
+import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotDraft;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipEntry;
@@ -16,7 +16,7 @@ import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerMessage.Block;
 import io.balsa.raft.node.PeerMessage.BlockRequest;
 import io.balsa.raft.node.PeerTransport;
-import io.balsa.raft.node.SnapshotTransferLimits;
+import io.balsa.raft.node.SnapshotOptions.SnapshotTransferLimits;
 import io.balsa.raft.node.hosting.RateLimiter;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.spi.StateFiles;

@@ -8,8 +8,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.snapshot.CheckedSnapshotStore;
-import io.balsa.raft.log.snapshot.IncomingSnapshot;
 import io.balsa.raft.log.snapshot.SnapshotId;
+import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MembershipEntry;
 

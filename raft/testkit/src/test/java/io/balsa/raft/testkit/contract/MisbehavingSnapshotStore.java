@@ -1,13 +1,13 @@
 package io.balsa.raft.testkit.contract;
 
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.snapshot.IncomingSnapshot;
 import io.balsa.raft.log.snapshot.MemorySnapshots;
-import io.balsa.raft.log.snapshot.SnapshotChain;
-import io.balsa.raft.log.snapshot.SnapshotDraft;
 import io.balsa.raft.log.snapshot.SnapshotFile;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotStore;
+import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
+import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
+import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotDraft;
 
 import org.jspecify.annotations.Nullable;
 

@@ -8,6 +8,7 @@ import io.balsa.raft.model.FollowerProgress;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.model.Role;
+import io.balsa.server.api.admin.ErrorDetails.MemberAddressLookup;
 import io.balsa.server.process.BuildInfo;
 import io.balsa.wire.v1.DiskState;
 import io.balsa.wire.v1.EntryId;

@@ -1,11 +1,15 @@
 package io.balsa.server.api.admin;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.auth.AuthChange;
 import io.balsa.kv.store.command.Command;
+import io.balsa.raft.Subscription;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipEntry;
+import io.balsa.server.api.admin.ErrorDetails.MemberAddressLookup;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.ServerStream;
 import io.balsa.server.service.auth.Login;
@@ -13,29 +17,41 @@ import io.balsa.server.service.health.HealthMonitor;
 import io.balsa.server.service.health.Readiness;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.membership.ClusterAdmin;
-import io.balsa.server.service.membership.ClusterChange.Conditional;
+import io.balsa.server.service.membership.ClusterAdmin.ClusterChange;
+import io.balsa.server.service.membership.ClusterAdmin.ClusterChange.Conditional;
 import io.balsa.server.service.pipeline.MembershipRequests;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.wire.v1.AddLearnerRequest;
 import io.balsa.wire.v1.AdminServiceGrpc;
+import io.balsa.wire.v1.ChangeMembershipRequest;
 import io.balsa.wire.v1.InitRequest;
+import io.balsa.wire.v1.MemberAddress;
 import io.balsa.wire.v1.MemberStatus;
 import io.balsa.wire.v1.MembershipResponse;
+import io.balsa.wire.v1.MoveRequest;
+import io.balsa.wire.v1.PromoteRequest;
 import io.balsa.wire.v1.Reason;
+import io.balsa.wire.v1.RemoveRequest;
 import io.balsa.wire.v1.RotateTokenKeyResponse;
 import io.balsa.wire.v1.SnapshotResponse;
 import io.balsa.wire.v1.TransferRequest;
 import io.balsa.wire.v1.TransferResponse;
 import io.grpc.BindableService;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// The gRPC service for the administration of this member and its cluster.
@@ -178,5 +194,148 @@ public final class AdminService implements AutoCloseable {
         return requests.command(
                         new Command.ChangeAuth(new AuthChange.RotateTokenKey(login.newTokenKey())))
                 .map(_ -> RotateTokenKeyResponse.getDefaultInstance());
+    }
+
+    /// Converts membership requests. An invalid one causes an [IllegalArgumentException] with a
+    /// message for the client.
+    static final class AdminRequests {
+        private AdminRequests() {}
+
+        static Conditional of(AddLearnerRequest request) {
+            var millis = Integer.toUnsignedLong(request.getTimeoutMs());
+            var within =
+                    millis == 0
+                            ? ClusterChange.AddLearner.DEFAULT_TIMEOUT_NANOS
+                            : MILLISECONDS.toNanos(millis);
+            var learner =
+                    new ClusterChange.AddLearner(
+                            id(request.getMember().getId()),
+                            request.getMember().getPeerAddress(),
+                            request.getAutoPromote(),
+                            request.getBlocking() ? within : 0);
+            return expecting(learner, request.hasExpected(), request.getExpected());
+        }
+
+        static Conditional of(PromoteRequest request) {
+            var promote = new ClusterChange.Promote(ids(request.getLearnersList()));
+            return expecting(promote, request.hasExpected(), request.getExpected());
+        }
+
+        static Conditional of(ChangeMembershipRequest request) {
+            var voters = addresses(request.getVotersList());
+            var replace = new ClusterChange.ReplaceVoters(voters, request.getRetain());
+            return expecting(replace, request.hasExpected(), request.getExpected());
+        }
+
+        static Conditional of(RemoveRequest request) {
+            var remove = new ClusterChange.Remove(ids(request.getMembersList()), request.getWait());
+            return expecting(remove, request.hasExpected(), request.getExpected());
+        }
+
+        static Conditional of(MoveRequest request) {
+            if (request.getMembersList().isEmpty()) {
+                throw new IllegalArgumentException("specify at least one member");
+            }
+            var move = new ClusterChange.Move(addresses(request.getMembersList()));
+            return expecting(move, request.hasExpected(), request.getExpected());
+        }
+
+        static Conditional of(TransferRequest request) {
+            var to = request.getTo();
+            return new ClusterChange.Transfer(to == 0 ? null : id(to)).unconditional();
+        }
+
+        static SortedMap<MemberId, String> addresses(List<MemberAddress> members) {
+            var addresses = new TreeMap<MemberId, String>();
+            for (var member : members) {
+                addresses.put(id(member.getId()), member.getPeerAddress());
+            }
+            return addresses;
+        }
+
+        private static SortedSet<MemberId> ids(List<Long> numbers) {
+            if (numbers.isEmpty()) {
+                throw new IllegalArgumentException("specify at least one member");
+            }
+            var ids = new TreeSet<MemberId>();
+            numbers.forEach(number -> ids.add(id(number)));
+            return ids;
+        }
+
+        private static MemberId id(long number) {
+            if (number <= 0) {
+                throw new IllegalArgumentException(
+                        "a member id must be greater than 0, not " + Long.toUnsignedString(number));
+            }
+            return MemberId.of(number);
+        }
+
+        private static Conditional expecting(
+                ClusterChange request, boolean isExpected, io.balsa.wire.v1.EntryId expected) {
+            return isExpected
+                    ? new Conditional(request, new EntryId(expected.getTerm(), expected.getIndex()))
+                    : request.unconditional();
+        }
+    }
+
+    /// Streams the member's status to one client until it disconnects. Nothing is queued for a slow
+    /// client: it gets the latest status when it is ready.
+    static final class StatusWatcher {
+        private final ServerStream<MemberStatus> client;
+        private final Consumer<StatusWatcher> onEnd;
+
+        // Guarded by this, because only one thread at a time may write to a call.
+        private @Nullable Subscription subscription;
+        private boolean isDone;
+        private boolean isBehind;
+
+        /// @param onEnd called when the stream has ended
+        StatusWatcher(ServerStream<MemberStatus> client, Consumer<StatusWatcher> onEnd) {
+            this.client = client;
+            this.onEnd = onEnd;
+        }
+
+        void follow(ClusterAdmin admin, Supplier<MemberStatus> latest) {
+            client.onCancel(this::end);
+            client.onReady(() -> catchUp(latest));
+            show(latest);
+            var begun = admin.watch(_ -> show(latest));
+            synchronized (this) {
+                subscription = begun;
+                if (isDone) {
+                    begun.close();
+                }
+            }
+        }
+
+        private synchronized void catchUp(Supplier<MemberStatus> latest) {
+            if (isBehind) {
+                show(latest);
+            }
+        }
+
+        private synchronized void show(Supplier<MemberStatus> latest) {
+            if (!isDone) {
+                isBehind = !client.isReady();
+                if (!isBehind) {
+                    client.send(latest.get());
+                }
+            }
+        }
+
+        synchronized void fail(RequestFailure reason) {
+            if (!isDone) {
+                end();
+                client.fail(reason);
+            }
+        }
+
+        private synchronized void end() {
+            isDone = true;
+            onEnd.accept(this);
+            if (subscription != null) {
+                subscription.close();
+            }
+        }
     }
 }

@@ -1,9 +1,14 @@
 package io.balsa.server.api.admin;
 
+import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.raft.RaftState;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
+import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.wire.v1.ErrorDetail;
+import io.balsa.wire.v1.MemberAddress;
 import io.balsa.wire.v1.Reason;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
@@ -12,6 +17,9 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Adds the trailer with the [ErrorDetail] to each call that ends with a [RequestFailure].
@@ -55,5 +63,31 @@ public record ErrorDetails(Supplier<RaftState> state, MemberAddressLookup addres
             detail.setMessage(message.substring(0, Math.min(message.length(), MESSAGE_CHARS_MAX)));
         }
         return detail.build();
+    }
+
+    /// Looks up member addresses for responses.
+    ///
+    /// @param cluster the cluster name
+    /// @param clientAddresses returns a member's client address, if known; called for each response
+    /// @param attributes the replicated names of the members
+    public record MemberAddressLookup(
+            String cluster,
+            Function<MemberId, Optional<Address>> clientAddresses,
+            Supplier<SortedMap<MemberId, MemberAttributes>> attributes) {
+        MemberAddress of(MemberId member, Membership membership) {
+            var contact =
+                    MemberAddress.newBuilder()
+                            .setId(member.value())
+                            .setName(
+                                    attributes
+                                            .get()
+                                            .getOrDefault(member, MemberAttributes.NONE)
+                                            .name())
+                            .setPeerAddress(membership.addresses().getOrDefault(member, ""));
+            clientAddresses
+                    .apply(member)
+                    .ifPresent(client -> contact.setClientAddress(client.toString()));
+            return contact.build();
+        }
     }
 }

@@ -6,7 +6,7 @@ import io.balsa.server.net.http.BadRequest;
 import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
-import io.balsa.server.service.membership.ClusterChange;
+import io.balsa.server.service.membership.ClusterAdmin.ClusterChange;
 import io.balsa.server.service.pipeline.MembershipRequests;
 import io.balsa.server.service.pipeline.Request;
 

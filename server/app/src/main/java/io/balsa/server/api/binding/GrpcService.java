@@ -5,7 +5,7 @@ import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.server.net.grpc.CallErrorInterceptor;
 import io.balsa.server.net.grpc.GrpcCalls;
 import io.balsa.server.service.admission.WorkClass;
-import io.balsa.server.service.lock.LockFailure;
+import io.balsa.server.service.lock.Locks.LockFailure;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Endpoint;
 import io.balsa.server.service.pipeline.Endpoints;
@@ -15,6 +15,7 @@ import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
 import io.grpc.Attributes;
 import io.grpc.BindableService;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
@@ -277,5 +278,28 @@ public final class GrpcService implements BindableService {
         var service = ServerServiceDefinition.builder(descriptor.build());
         methods.forEach(service::addMethod);
         return service.build();
+    }
+
+    /// Keeps a token in use while its call is open: a client that waits for an event or a lock for
+    /// an hour still needs the token afterwards.
+    static final class TokenHolder<Q> extends SimpleForwardingServerCallListener<Q> {
+        private final Runnable release;
+
+        TokenHolder(ServerCall.Listener<Q> listener, Runnable release) {
+            super(listener);
+            this.release = release;
+        }
+
+        @Override
+        public void onCancel() {
+            release.run();
+            super.onCancel();
+        }
+
+        @Override
+        public void onComplete() {
+            release.run();
+            super.onComplete();
+        }
     }
 }

@@ -19,7 +19,7 @@ import io.balsa.kv.store.auth.AuthChange.GrantRole;
 import io.balsa.kv.store.auth.AuthChange.RevokePermission;
 import io.balsa.kv.store.auth.AuthChange.RevokeRole;
 import io.balsa.kv.store.auth.AuthState;
-import io.balsa.kv.store.auth.Permission;
+import io.balsa.kv.store.auth.Role.Permission;
 import io.balsa.kv.store.command.Command.ChangeAuth;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;

@@ -11,7 +11,7 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.server.api.binding.GrpcService;
-import io.balsa.server.service.membership.ClusterChange;
+import io.balsa.server.service.membership.ClusterAdmin.ClusterChange;
 import io.balsa.server.service.membership.PeerUrls;
 import io.balsa.server.service.pipeline.MembershipRequests;
 import io.balsa.server.service.pipeline.Pipeline;

@@ -1,8 +1,9 @@
 package io.balsa.server.api.etcd;
 
-import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
+import io.balsa.server.api.etcd.EtcdResponses.KeyValueEncoding;
 import io.balsa.server.net.large.LazyMessage;
-import io.balsa.server.net.large.WireFields;
+import io.balsa.server.net.large.LazyMessage.WireFields;
 import io.balsa.server.service.codec.EtcdMessages;
 import io.balsa.server.service.watch.EventBatch;
 import io.balsa.server.service.watch.WatchEvent;

@@ -1,7 +1,7 @@
 package io.balsa.server.api.gateway;
 
 import io.balsa.server.net.grpc.GrpcCalls;
-import io.balsa.server.net.http.HttpConnection;
+import io.balsa.server.net.http.HttpRequest.HttpConnection;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.large.MessageSink;
 import io.grpc.Attributes;

@@ -1,5 +1,7 @@
 package io.balsa.server.api.keys;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.balsa.kv.store.index.OrderedKeyValues;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
@@ -9,7 +11,7 @@ import io.balsa.server.net.http.BadRequest;
 import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
-import io.balsa.server.net.http.JsonFields;
+import io.balsa.server.net.http.Json.JsonFields;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.request.PermissionCheck;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// `POST /storage/search` with `{"prefix":"YXBwLw==","text":"eA==","values":true}`, in Base64: the
 /// keys with `prefix` whose remainder, or optionally value, contains `text`. A local read.
@@ -152,6 +155,113 @@ record KeySearch(ReplicatedStore store) implements HttpApi.Route {
                             body.put("next", next.array());
                         }
                     });
+        }
+    }
+
+    /// The kinds of leased keys that a [KeySearch] can be restricted to. Locks and services are
+    /// ordinary keys, so they are recognized by their layout.
+    enum LeasedKeys {
+        /// Every key with a lease.
+        LEASED,
+        /// The holders and waiters of locks, elections and semaphores: `NAME/LEASE`, or
+        /// `NAME/read-LEASE`.
+        LOCKS,
+        /// Service instances: keys whose value is an address, or JSON with one, and all keys that
+        /// the Java client's registry writes.
+        SERVICES;
+
+        /// A larger value is not read.
+        private static final int INSTANCE_BYTES_MAX = 16 << 10;
+
+        private static final int UUID_LENGTH = 36;
+        private static final Pattern UUID =
+                Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+        /// `host:port`, an IPv4 address, or a URL.
+        private static final Pattern ADDRESS =
+                Pattern.compile(
+                        "([\\w.-]++|\\[[\\w:.%]++]):\\d{1,5}"
+                                + "|(\\d{1,3}\\.){3}\\d{1,3}"
+                                + "|[\\w+]++://\\S++");
+
+        boolean includes(KeyValue keyValue) {
+            return keyValue.lease() != 0
+                    && switch (this) {
+                        case LEASED -> true;
+                        case LOCKS -> isQueued(keyValue);
+                        case SERVICES -> !isQueued(keyValue) && isInstance(keyValue);
+                    };
+        }
+
+        /// Whether [#includes] may read the value.
+        boolean readsValue(KeyValue keyValue) {
+            return this == SERVICES
+                    && keyValue.lease() != 0
+                    && keyValue.valueSize() <= INSTANCE_BYTES_MAX;
+        }
+
+        private static boolean isQueued(KeyValue keyValue) {
+            var key = text(keyValue.key());
+            var lease = keyValue.lease();
+            // Clients write the id in unsigned hex, signed hex or decimal.
+            return key.endsWith("/" + Long.toHexString(lease))
+                    || key.endsWith("/read-" + Long.toHexString(lease))
+                    || key.endsWith("/" + Long.toString(lease, 16))
+                    || key.endsWith("/" + lease);
+        }
+
+        private boolean isInstance(KeyValue keyValue) {
+            if (!readsValue(keyValue)) {
+                return false;
+            }
+            var key = text(keyValue.key());
+            var value = text(keyValue.value()).strip();
+            return ADDRESS.matcher(value).matches()
+                    || (value.startsWith("{")
+                            && (value.contains("\"Addr\"") || value.contains("\"address\"")))
+                    || (keyValue.value().isText()
+                            && UUID.matcher(key.substring(Math.max(0, key.length() - UUID_LENGTH)))
+                                    .matches());
+        }
+
+        private static String text(Bytes bytes) {
+            return new String(bytes.array(), ISO_8859_1);
+        }
+    }
+
+    /// Finds a string of bytes in others, in linear time (Knuth, Morris and Pratt, 1977).
+    /// `String.contains` is quadratic for a pattern that a client chooses to nearly match
+    /// everywhere.
+    static final class SubstringSearch {
+        private final byte[] pattern;
+
+        /// For each prefix of the pattern, the length of its longest proper suffix that is a
+        /// prefix, too.
+        private final int[] borders;
+
+        SubstringSearch(byte[] pattern) {
+            this.pattern = pattern;
+            this.borders = new int[pattern.length];
+            for (var i = 1; i < pattern.length; i++) {
+                borders[i] = advance(borders[i - 1], pattern[i]);
+            }
+        }
+
+        /// Whether the pattern occurs in `text` at or after `from`.
+        boolean occursIn(byte[] text, int from) {
+            var matched = 0;
+            for (var i = from; i < text.length && matched < pattern.length; i++) {
+                matched = advance(matched, text[i]);
+            }
+            return matched == pattern.length;
+        }
+
+        private int advance(int matched, byte next) {
+            var length = matched;
+            while (length > 0 && pattern[length] != next) {
+                length = borders[length - 1];
+            }
+            return pattern[length] == next ? length + 1 : 0;
         }
     }
 }

@@ -4,6 +4,7 @@ import io.balsa.raft.node.metrics.Histogram;
 import io.grpc.BindableService;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.InternalMetadata;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
@@ -14,6 +15,7 @@ import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Counts the gRPC calls of a member, by method and by result. Thread-safe.
 public final class CallCounts {
@@ -215,6 +218,65 @@ public final class CallCounts {
             if (hasEnded.compareAndSet(false, true)) {
                 method.onEnd(status, System.nanoTime() - beganNanos);
             }
+        }
+    }
+
+    /// Counts calls by the version that etcd's Go client sends in the header `client-api-version`.
+    ///
+    /// Only 3.0 to 3.9 are told apart, so that clients cannot create series.
+    public static final class ClientVersions {
+        private static final int UNKNOWN = 10;
+
+        private static final Metadata.Key<Integer> MINOR =
+                InternalMetadata.keyOf("client-api-version", new MinorVersion());
+
+        private final List<LongAdder> unary = counters();
+        private final List<LongAdder> streams = counters();
+
+        /// The calls of one kind.
+        ///
+        /// @param version such as `3.7`, or `unknown`
+        public record Count(String version, boolean isUnary, long calls) {}
+
+        /// Reads the header's bytes in place, where a public marshaller would get a new string.
+        private static final class MinorVersion
+                implements InternalMetadata.TrustedAsciiMarshaller<Integer> {
+            @Override
+            public Integer parseAsciiString(byte[] text) {
+                var isKnown = text.length == 3 && text[0] == '3' && text[1] == '.';
+                return isKnown && text[2] >= '0' && text[2] <= '9' ? text[2] - '0' : UNKNOWN;
+            }
+
+            @Override
+            public byte[] toAsciiString(Integer minor) {
+                return new byte[] {'3', '.', (byte) ('0' + minor)};
+            }
+        }
+
+        private static List<LongAdder> counters() {
+            return Stream.generate(LongAdder::new).limit(UNKNOWN + 1).toList();
+        }
+
+        /// The version in these headers, for [#count].
+        static int of(Metadata headers) {
+            var minor = headers.get(MINOR);
+            return minor == null ? UNKNOWN : minor;
+        }
+
+        void count(int version, boolean isUnary) {
+            (isUnary ? unary : streams).get(version).increment();
+        }
+
+        /// The kinds of calls that have occurred.
+        public List<Count> counts() {
+            var counts = new ArrayList<Count>();
+            for (var minor = 0; minor <= UNKNOWN; minor++) {
+                var version = minor == UNKNOWN ? "unknown" : "3." + minor;
+                counts.add(new Count(version, true, unary.get(minor).sum()));
+                counts.add(new Count(version, false, streams.get(minor).sum()));
+            }
+            counts.removeIf(count -> count.calls == 0);
+            return counts;
         }
     }
 }

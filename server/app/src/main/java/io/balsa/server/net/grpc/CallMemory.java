@@ -3,7 +3,7 @@ package io.balsa.server.net.grpc;
 import static java.util.Objects.requireNonNullElseGet;
 
 import io.balsa.server.net.limit.ClientConnection;
-import io.balsa.server.service.memory.Account;
+import io.balsa.server.service.memory.Ledger.Account;
 import io.balsa.server.service.memory.MemoryBudget;
 import io.balsa.server.service.memory.Payer;
 import io.balsa.server.service.memory.Reservation;

@@ -7,11 +7,11 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 
 import io.balsa.server.config.Listener;
-import io.balsa.server.net.http2.Http2Exchange;
+import io.balsa.server.net.http2.Http2Handler.Http2Exchange;
 import io.balsa.server.net.http2.Http2Output;
 import io.balsa.server.net.http2.Http2Output.Data;
 import io.balsa.server.net.large.GrpcEncoding;
-import io.balsa.server.service.memory.Account;
+import io.balsa.server.service.memory.Ledger.Account;
 import io.balsa.server.service.memory.MemoryBudget;
 import io.balsa.server.service.memory.Payer;
 import io.balsa.server.service.memory.Reservation;

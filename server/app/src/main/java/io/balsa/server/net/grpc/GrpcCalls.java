@@ -1,7 +1,11 @@
 package io.balsa.server.net.grpc;
 
-import io.balsa.server.net.large.AssemblingSink;
+import io.balsa.server.net.large.GrpcEncoding;
+import io.balsa.server.net.large.MessagePieces;
+import io.balsa.server.net.large.MessagePieces.Piece;
 import io.balsa.server.net.large.MessageSink;
+import io.balsa.server.net.large.MessageSink.AssemblingSink;
+import io.balsa.server.net.large.MessageSink.MessageEncoding;
 import io.balsa.server.service.request.Credentials;
 import io.balsa.server.service.request.RequestMemory;
 import io.grpc.Attributes;
@@ -9,7 +13,11 @@ import io.grpc.Context;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
+import io.grpc.StatusException;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /// What a gRPC call says about its client and its connection.
@@ -47,5 +55,61 @@ public final class GrpcCalls {
         }
         var own = call.getAttributes().get(MessageSink.KEY);
         return own != null ? own : new AssemblingSink<>(call);
+    }
+
+    /// Sends large messages as HTTP/2 frames, under the flow control of their stream.
+    static final class FrameSink implements MessageSink {
+        private final GrpcCall<?, ?> call;
+
+        /// Completes when the latest piece has left.
+        private CompletableFuture<Boolean> latest = CompletableFuture.completedFuture(true);
+
+        FrameSink(GrpcCall<?, ?> call) {
+            this.call = call;
+        }
+
+        @Override
+        public MessageEncoding encoding() {
+            return new GrpcEncoding();
+        }
+
+        @Override
+        public ByteBuf allocate(int bytes) {
+            return ByteBufAllocator.DEFAULT.directBuffer(bytes);
+        }
+
+        @Override
+        public Runnable reserve(long bytes) throws StatusException {
+            var reservation = call.responseMemory();
+            if (!reservation.add(bytes)) {
+                throw call.responsesFull(bytes).asException();
+            }
+            return reservation::release;
+        }
+
+        /// The next piece is encoded while this one is being sent, so two are in memory at most, or
+        /// one that is larger than usual.
+        @Override
+        public CompletableFuture<?> write(Piece piece) throws StatusException {
+            var data = piece.bytes();
+            Runnable release;
+            try {
+                release = reserve(data.capacity());
+            } catch (StatusException full) {
+                data.release();
+                throw full;
+            }
+            var sent = new CompletableFuture<Boolean>();
+            var taken = data.capacity() > MessagePieces.PIECE_BYTES ? sent : latest;
+            latest = sent;
+            call.write(
+                    data,
+                    piece.isLast() ? 1 : 0,
+                    () -> {
+                        release.run();
+                        sent.complete(true);
+                    });
+            return taken;
+        }
     }
 }

@@ -1,6 +1,6 @@
 package io.balsa.server.net.grpc;
 
-import io.balsa.server.net.http2.Http2Exchange;
+import io.balsa.server.net.http2.Http2Handler.Http2Exchange;
 import io.balsa.server.net.http2.Http2Output;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;

@@ -10,7 +10,9 @@ import io.balsa.server.net.limit.ClientPortLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.codec.http2.AbstractHttp2ConnectionHandlerBuilder;
@@ -503,6 +505,62 @@ public final class Http2Handler extends Http2ConnectionHandler {
                 Http2ConnectionEncoder encoder,
                 Http2Settings settings) {
             return new Http2Handler(decoder, encoder, settings, client);
+        }
+    }
+
+    /// The request and the response on one HTTP/2 stream. [Http2Handler] calls it on the event
+    /// loop.
+    public interface Http2Exchange {
+        /// Begins the exchanges of one connection.
+        @FunctionalInterface
+        interface Factory {
+            /// Returns null if the request was rejected.
+            @Nullable Http2Exchange begin(Http2Stream stream, Http2Headers headers)
+                    throws Http2Exception;
+        }
+
+        /// Receives the next part of the request's body, which it must not retain.
+        ///
+        /// @return false to keep the client from sending more, until [Http2Output#resumeInput]
+        boolean onData(ByteBuf data);
+
+        void onEndOfRequest();
+
+        /// Ends the exchange if it has timed out.
+        ///
+        /// @return whether it may still time out
+        boolean checkTimeouts(long nowNanos);
+
+        /// The stream has closed: both sides have ended it, one has reset it, or the connection is
+        /// lost.
+        void onClosed();
+    }
+
+    /// Counts Netty's own responses to pings, settings and malformed streams that the socket has
+    /// not taken yet. Netty writes them while it decodes, whether or not the client reads. Confined
+    /// to the event loop.
+    static final class UnsentWrites extends ChannelOutboundHandlerAdapter {
+        /// A small buffer, a promise, and a place in a queue.
+        private static final int WRITE_BYTES = 300;
+
+        private boolean isDecoding;
+        private int count;
+        private final ChannelFutureListener onSent = _ -> count--;
+
+        @Override
+        public void write(ChannelHandlerContext context, Object bytes, ChannelPromise promise) {
+            count += isDecoding ? 1 : 0;
+            var _ =
+                    context.write(
+                            bytes, isDecoding ? promise.unvoid().addListener(onSent) : promise);
+        }
+
+        void setDecoding(boolean isDecoding) {
+            this.isDecoding = isDecoding;
+        }
+
+        long bytes() {
+            return (long) count * WRITE_BYTES;
         }
     }
 }

@@ -2,6 +2,8 @@ package io.balsa.server.net.large;
 
 import io.balsa.server.net.large.LazyMessage.Leaf;
 import io.balsa.server.net.large.LazyMessage.Parent;
+import io.balsa.server.net.large.LazyMessage.WireFields;
+import io.balsa.server.net.large.MessageSink.MessageEncoding;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.netty.buffer.ByteBuf;

@@ -2,6 +2,7 @@ package io.balsa.server.net.large;
 
 import io.balsa.server.net.large.LazyMessage.Leaf;
 import io.balsa.server.net.large.LazyMessage.Parent;
+import io.balsa.server.net.large.MessageSink.MessageEncoding;
 import io.grpc.StatusException;
 import io.netty.buffer.ByteBuf;
 

@@ -1,14 +1,14 @@
 package io.balsa.server.net.limit;
 
-import io.balsa.server.service.memory.Account;
-import io.balsa.server.service.memory.Classification;
-import io.balsa.server.service.memory.Classification.Reserve;
 import io.balsa.server.service.memory.Ledger;
+import io.balsa.server.service.memory.Ledger.Account;
+import io.balsa.server.service.memory.Ledger.Classification;
+import io.balsa.server.service.memory.Ledger.Classification.Reserve;
 import io.balsa.server.service.memory.MemoryBudget;
 import io.balsa.server.service.memory.Payer;
 import io.balsa.server.service.memory.Reservation;
-import io.balsa.server.service.request.CallClassifier;
 import io.balsa.server.service.request.Credentials;
+import io.balsa.server.service.request.RequestMemory.CallClassifier;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
@@ -240,5 +240,50 @@ public final class ClientConnection {
     /// The budget for HTTP requests that are not classified yet.
     public MemoryBudget unclassifiedRequests() {
         return owner.budget(Account.REQUESTS);
+    }
+
+    /// The memory of a port's clients, and the errors for when it is exhausted.
+    ///
+    /// @param exhaustion completes if the JVM runs out of memory despite the ledger
+    public record PortMemory(Ledger ledger, CompletableFuture<Throwable> exhaustion) {
+        /// Checks whether a failure was caused by an [OutOfMemoryError], after which other failures
+        /// may have gone unnoticed.
+        public void checkOutOfMemory(@Nullable Throwable failure) {
+            for (var cause = failure; cause != null; cause = cause.getCause()) {
+                if (cause instanceof OutOfMemoryError) {
+                    exhaustion.complete(cause);
+                }
+            }
+        }
+
+        /// The message for a rejected request.
+        public String requestsFull() {
+            return ledger.exceededBy("the requests in progress") + ": retry later, or send less";
+        }
+
+        /// The message for a request that would not fit even if it were the only one.
+        public String neverFits() {
+            return ledger.exceededBy("the bytes of a single request")
+                    + ": send less, or raise the heap";
+        }
+
+        /// The message for a connection that is closed, in the log.
+        public String inputsFull() {
+            return "closed a connection: "
+                    + ledger.exceededBy("the incomplete and unread requests");
+        }
+
+        /// The message for a rejected stream.
+        public String openCallsFull() {
+            return ledger.exceededBy("the streams and lock waits") + ": use another member";
+        }
+
+        /// The message for a response that cannot be sent. The request was executed.
+        public String responsesFull(long bytes) {
+            return ledger.exceededBy("the unread responses")
+                    + ". This one has %d bytes. If this was a write, it was applied."
+                            .formatted(bytes)
+                    + " Request less data, or use another member";
+        }
     }
 }

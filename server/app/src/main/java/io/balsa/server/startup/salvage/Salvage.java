@@ -4,33 +4,35 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.StoreContent;
+import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.codec.CommandReader;
-import io.balsa.kv.store.codec.MalformedCommandException;
+import io.balsa.kv.store.codec.CommandReader.MalformedCommandException;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.files.LatestInFiles;
 import io.balsa.kv.store.files.OtherFiles;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
-import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.DiskFile;
 import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.disk.GrowingFile;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.spi.Entry;
-import io.balsa.server.service.backup.snapshot.Progress;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 import io.balsa.server.service.lifecycle.RecoveryFiles;
 
 import org.jspecify.annotations.Nullable;
@@ -43,8 +45,11 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Saves all that is readable in the data of stopped members: the latest intact snapshot, each
 /// value from any member that has it, and then the [SalvagedLog]. A log that has all entries
@@ -452,5 +457,89 @@ public final class Salvage {
                 KeyRange.ALL,
                 keyValue ->
                         !keyValue.isLost() || missing.add("the value of key " + keyValue.key()));
+    }
+
+    /// A disk that starts with the files of another one, but keeps its changes to itself. A file is
+    /// copied only when it is appended to. Nothing may be written through [#open], and changes do
+    /// not survive a crash. Not thread-safe.
+    static final class OverlayDisk implements Disk {
+        private static final int COPY_BYTES = 1 << 20;
+
+        private final Disk base;
+        private final Disk changes;
+
+        /// For each unchanged file, its name on the base.
+        private final Map<String, String> links = new HashMap<>();
+
+        /// @param changes an empty disk
+        OverlayDisk(Disk base, Disk changes) throws IOException {
+            this.base = base;
+            this.changes = changes;
+            base.list().forEach(name -> links.put(name, name));
+        }
+
+        @Override
+        public DiskFile open(String name) throws IOException {
+            var original = links.get(name);
+            return original == null ? changes.open(name) : base.open(original);
+        }
+
+        @Override
+        public DiskFile create(String name, long bytes) throws IOException {
+            links.remove(name);
+            return changes.create(name, bytes);
+        }
+
+        @Override
+        public GrowingFile grow(String name) throws IOException {
+            var original = links.get(name);
+            if (original != null) {
+                copy(original, name);
+                links.remove(name);
+            }
+            return changes.grow(name);
+        }
+
+        private void copy(String original, String name) throws IOException {
+            try (var source = base.open(original);
+                    var target = changes.grow(name)) {
+                target.truncate(0);
+                var buffer = ByteBuffer.allocate(COPY_BYTES);
+                for (var position = 0L; position < source.size(); position += COPY_BYTES) {
+                    source.read(position, buffer.clear());
+                    target.append(buffer.flip());
+                }
+            }
+        }
+
+        @Override
+        public boolean exists(String name) throws IOException {
+            return links.containsKey(name) || changes.exists(name);
+        }
+
+        @Override
+        public List<String> list() throws IOException {
+            return Stream.concat(links.keySet().stream(), changes.list().stream())
+                    .sorted()
+                    .toList();
+        }
+
+        @Override
+        public void rename(String from, String to) throws IOException {
+            var original = links.remove(from);
+            if (original == null) {
+                changes.rename(from, to);
+                links.remove(to);
+            } else {
+                changes.delete(to);
+                links.put(to, original);
+            }
+        }
+
+        @Override
+        public void delete(String name) throws IOException {
+            links.remove(name);
+            changes.delete(name);
+        }
     }
 }

@@ -3,7 +3,7 @@ package io.balsa.server.telemetry.debug;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.server.service.debug.Diagnostics;
+import io.balsa.server.service.debug.DebugRequests.Diagnostics;
 import io.balsa.server.telemetry.metrics.RecentMetrics.Range;
 import io.balsa.server.telemetry.metrics.RecentMetrics.Recording;
 import io.balsa.server.telemetry.metrics.ServerMetrics;

@@ -1,17 +1,25 @@
 package io.balsa.server.telemetry.debug;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Map.entry;
 
-import io.balsa.server.service.debug.Diagnostics;
+import io.balsa.server.service.debug.DebugRequests.Diagnostics;
+
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordingFile;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.nio.file.Files;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -81,5 +89,107 @@ public record ProcessDiagnostics(Supplier<String> settings, RecentLog log) imple
     private static byte[] text(String text) {
         var withoutUsers = URL_USER.matcher(text).replaceAll("REDACTED@");
         return URL_QUERY.matcher(withoutUsers).replaceAll("$1REDACTED").getBytes(UTF_8);
+    }
+
+    /// A Flight Recorder profile of CPU time, allocation, garbage collection and locks.
+    ///
+    /// The JDK's own profiles record the environment, the system properties, the command lines of
+    /// all processes and the messages of exceptions. This one has only the listed events. It is
+    /// filtered afterwards too, because a recording also gets the events of any other that runs at
+    /// the time.
+    static final class Profile {
+        private static final Map<String, Map<String, String>> EVENTS =
+                Map.ofEntries(
+                        entry("jdk.ExecutionSample", Map.of("period", "10 ms")),
+                        entry("jdk.NativeMethodSample", Map.of("period", "50 ms")),
+                        entry("jdk.ObjectAllocationSample", Map.of("throttle", "100/s")),
+                        entry("jdk.JavaMonitorEnter", Map.of("threshold", "10 ms")),
+                        entry("jdk.GarbageCollection", Map.of()),
+                        entry("jdk.GCPhasePause", Map.of()),
+                        entry("jdk.GCHeapSummary", Map.of()),
+                        entry("jdk.ExecuteVMOperation", Map.of("threshold", "10 ms")),
+                        entry("jdk.CPULoad", Map.of("period", "1 s")),
+                        entry("jdk.ThreadCPULoad", Map.of("period", "1 s")),
+                        entry("jdk.ResidentSetSize", Map.of("period", "1 s")),
+                        entry("jdk.ContainerCPUThrottling", Map.of("period", "1 s")));
+
+        /// Limits the temporary files.
+        private static final long RECORDING_BYTES_MAX = 32 << 20;
+
+        private static final int EVENTS_MAX = 50_000;
+
+        private Profile() {}
+
+        /// Records while `period` runs.
+        static byte[] record(Runnable period) throws IOException {
+            var all = Files.createTempFile("balsa-", ".jfr");
+            var filtered = all.resolveSibling(all.getFileName() + ".filtered.jfr");
+            try {
+                try (var recording = new Recording()) {
+                    EVENTS.forEach((name, settings) -> {
+                        var event = recording.enable(name).withStackTrace();
+                        settings.forEach(event::with);
+                    });
+                    recording.setMaxSize(RECORDING_BYTES_MAX);
+                    recording.start();
+                    period.run();
+                    recording.stop();
+                    recording.dump(all);
+                }
+                try (var events = new RecordingFile(all)) {
+                    var count = new AtomicInteger();
+                    events.write(
+                            filtered,
+                            event -> isListed(event) && count.getAndIncrement() < EVENTS_MAX);
+                }
+                return Files.readAllBytes(filtered);
+            } finally {
+                Files.deleteIfExists(all);
+                Files.deleteIfExists(filtered);
+            }
+        }
+
+        private static boolean isListed(RecordedEvent event) {
+            return EVENTS.containsKey(event.getEventType().getName());
+        }
+    }
+
+    /// The stacks of all platform threads, as `jstack` prints them. It needs no disk.
+    static final class ThreadDump {
+        private static final int FRAMES_MAX = 100;
+
+        private ThreadDump() {}
+
+        static String take() {
+            var text = new StringBuilder();
+            var threads = ManagementFactory.getThreadMXBean();
+            for (var thread : threads.dumpAllThreads(true, false, FRAMES_MAX)) {
+                text.append(
+                        "\"%s\" #%d cpu=%dms\n   java.lang.Thread.State: %s\n"
+                                .formatted(
+                                        thread.getThreadName(),
+                                        thread.getThreadId(),
+                                        threads.getThreadCpuTime(thread.getThreadId()) / 1_000_000,
+                                        state(thread)));
+                var frames = thread.getStackTrace();
+                for (var depth = 0; depth < frames.length; depth++) {
+                    text.append("\tat ").append(frames[depth]).append('\n');
+                    for (var monitor : thread.getLockedMonitors()) {
+                        if (monitor.getLockedStackDepth() == depth) {
+                            text.append("\t- locked ").append(monitor).append('\n');
+                        }
+                    }
+                }
+                text.append('\n');
+            }
+            return text.toString();
+        }
+
+        private static String state(ThreadInfo thread) {
+            var owner = thread.getLockOwnerName();
+            return thread.getThreadState()
+                    + (thread.getLockName() == null ? "" : " on " + thread.getLockName())
+                    + (owner == null ? "" : " owned by \"" + owner + "\"");
+        }
     }
 }

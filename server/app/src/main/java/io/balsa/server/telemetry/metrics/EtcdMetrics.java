@@ -14,11 +14,11 @@ import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.transport.TransportStatistics;
 import io.balsa.raft.transport.TransportStatistics.Peer;
 import io.balsa.server.api.etcd.EtcdMaintenance;
-import io.balsa.server.service.health.CheckResults;
+import io.balsa.server.service.health.Readiness.CheckResults;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.store.StoreUsage;
-import io.balsa.server.service.watch.WatchStatistics;
+import io.balsa.server.service.store.ReplicatedStore.StoreUsage;
+import io.balsa.server.service.watch.WatchHub.WatchStatistics;
 import io.balsa.server.telemetry.metrics.Exposition.Distribution;
 import io.balsa.server.telemetry.metrics.Exposition.Labels;
 

@@ -3,15 +3,15 @@ package io.balsa.server.telemetry.metrics;
 import static io.balsa.server.telemetry.metrics.Exposition.doubling;
 
 import io.balsa.raft.RaftState;
-import io.balsa.raft.log.snapshot.SnapshotChain;
+import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
 import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.metrics.RaftGauge;
 import io.balsa.server.net.http.RoleNames;
 import io.balsa.server.service.member.Member;
-import io.balsa.server.service.memory.Account;
 import io.balsa.server.service.memory.HeapPart;
-import io.balsa.server.service.store.StoreUsage;
+import io.balsa.server.service.memory.Ledger.Account;
+import io.balsa.server.service.store.ReplicatedStore.StoreUsage;
 import io.balsa.server.telemetry.metrics.Exposition.Distribution;
 import io.balsa.server.telemetry.metrics.Exposition.Labels;
 import io.balsa.wire.v1.ClusterHealth;

@@ -8,9 +8,9 @@ import io.balsa.raft.core.Message;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.metrics.Observer;
-import io.balsa.raft.node.metrics.SnapshotMerge;
-import io.balsa.raft.node.metrics.SnapshotSave;
-import io.balsa.raft.node.metrics.TransferStep;
+import io.balsa.raft.node.metrics.Observer.SnapshotMerge;
+import io.balsa.raft.node.metrics.Observer.SnapshotSave;
+import io.balsa.raft.node.metrics.Observer.TransferStep;
 import io.balsa.server.telemetry.metrics.Exposition.Distribution;
 import io.balsa.server.telemetry.metrics.Exposition.Labels;
 

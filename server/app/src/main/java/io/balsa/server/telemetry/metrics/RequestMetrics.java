@@ -5,8 +5,8 @@ import static io.balsa.server.telemetry.metrics.Exposition.MILLIS_BUCKETS;
 import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpRoutes;
-import io.balsa.server.service.store.RequestListener;
-import io.balsa.server.service.store.RequestListener.Access;
+import io.balsa.server.service.store.ReplicatedStore.RequestListener;
+import io.balsa.server.service.store.ReplicatedStore.RequestListener.Access;
 import io.balsa.server.telemetry.metrics.Exposition.Distribution;
 import io.balsa.server.telemetry.metrics.Exposition.Labels;
 

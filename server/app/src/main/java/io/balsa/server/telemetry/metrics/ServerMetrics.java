@@ -3,7 +3,7 @@ package io.balsa.server.telemetry.metrics;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.raft.Consistency;
-import io.balsa.raft.log.snapshot.SnapshotChain;
+import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.metrics.EntryStage;
 import io.balsa.raft.node.metrics.Observer;
@@ -12,9 +12,9 @@ import io.balsa.server.net.grpc.CallCounts;
 import io.balsa.server.net.http.HttpRoutes;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.memory.HeapPart;
-import io.balsa.server.service.store.RequestListener;
-import io.balsa.server.service.store.RequestListener.Access;
-import io.balsa.server.service.store.StoreUsage;
+import io.balsa.server.service.store.ReplicatedStore.RequestListener;
+import io.balsa.server.service.store.ReplicatedStore.RequestListener.Access;
+import io.balsa.server.service.store.ReplicatedStore.StoreUsage;
 import io.balsa.server.telemetry.metrics.Exposition.Labels;
 import io.balsa.tls.Credentials;
 

@@ -7,11 +7,11 @@ import static io.balsa.server.telemetry.metrics.Exposition.doubling;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.metrics.Histogram;
-import io.balsa.raft.node.metrics.SnapshotMerge;
-import io.balsa.raft.node.metrics.SnapshotMerge.Failure;
-import io.balsa.raft.node.metrics.SnapshotMerge.Trigger;
-import io.balsa.raft.node.metrics.SnapshotSave;
-import io.balsa.raft.node.metrics.TransferStep;
+import io.balsa.raft.node.metrics.Observer.SnapshotMerge;
+import io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure;
+import io.balsa.raft.node.metrics.Observer.SnapshotMerge.Trigger;
+import io.balsa.raft.node.metrics.Observer.SnapshotSave;
+import io.balsa.raft.node.metrics.Observer.TransferStep;
 import io.balsa.server.telemetry.metrics.Exposition.Distribution;
 import io.balsa.server.telemetry.metrics.Exposition.Labels;
 

@@ -1,11 +1,12 @@
 package io.balsa.server.telemetry.tracing;
 
 import io.balsa.kv.store.codec.CommandFormat;
-import io.balsa.kv.store.codec.TraceContext;
+import io.balsa.kv.store.codec.CommandFormat.TraceContext;
 import io.balsa.raft.core.Effect;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.spi.Entry;
+import io.balsa.server.telemetry.tracing.Tracing.EpochClock;
 import io.opentelemetry.api.trace.Tracer;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.balsa.server.telemetry.tracing;
 
-import io.balsa.kv.store.codec.TraceContext;
+import io.balsa.kv.store.codec.CommandFormat.TraceContext;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.TraceFlags;

@@ -1,24 +1,47 @@
 package io.balsa.server.telemetry.tracing;
 
+import io.balsa.kv.store.codec.CommandFormat.TraceContext;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.Settings;
 import io.balsa.server.net.http.HttpHandler;
-import io.balsa.server.service.store.WriteTracer;
+import io.balsa.server.service.store.ReplicatedStore.WriteTracer;
+import io.balsa.server.telemetry.tracing.RequestSpans.GrpcSpans;
+import io.balsa.server.telemetry.tracing.RequestSpans.HttpSpans;
 import io.grpc.ServerInterceptor;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.Tracer;
+import io.opentelemetry.context.Context;
 import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
+import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.SpanProcessor;
+import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
+import io.opentelemetry.sdk.trace.export.SpanExporter;
 import io.opentelemetry.sdk.trace.samplers.Sampler;
 
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpTimeoutException;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.logging.Level;
 
 /// The spans of one member.
 ///
@@ -105,5 +128,113 @@ public final class Tracing implements AutoCloseable {
     @Override
     public void close() {
         provider.shutdown().join(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
+    }
+
+    /// The wall clock for span timestamps.
+    static final class EpochClock {
+        private final Clock clock = Clock.systemUTC();
+
+        /// The current time in Unix nanoseconds.
+        long now() {
+            return ChronoUnit.NANOS.between(Instant.EPOCH, clock.instant());
+        }
+    }
+
+    /// Sends spans to the trace collector. Logs one line when exporting starts to fail, fails for a
+    /// new reason, or recovers.
+    static final class SpanSender implements SpanExporter {
+        private static final Logger LOG = LoggerFactory.getLogger(SpanSender.class);
+
+        /// OpenTelemetry logs a stack trace for each failure. The reference is kept because a
+        /// garbage-collected logger loses its level.
+        private static final java.util.logging.Logger OPENTELEMETRY =
+                java.util.logging.Logger.getLogger("io.opentelemetry.exporter.internal.http");
+
+        private static final String NONE = "";
+
+        private final URI endpoint;
+        private final SpanExporter exporter;
+        private final AtomicReference<String> problem = new AtomicReference<>(NONE);
+
+        /// @param exporter sends spans to `endpoint`
+        SpanSender(URI endpoint, SpanExporter exporter) {
+            this.endpoint = endpoint;
+            this.exporter = exporter;
+            OPENTELEMETRY.setLevel(Level.OFF);
+        }
+
+        @Override
+        public CompletableResultCode export(Collection<SpanData> spans) {
+            var result = exporter.export(spans);
+            return result.whenComplete(
+                    () -> note(result.isSuccess() ? NONE : problem(result.getFailureThrowable())));
+        }
+
+        private void note(String now) {
+            if (problem.getAndSet(now).equals(now)) {
+                return;
+            }
+            if (now.equals(NONE)) {
+                LOG.info("the trace collector at {} accepts spans again", endpoint);
+            } else {
+                LOG.warn("the trace collector at {} {}: spans are dropped", endpoint, now);
+            }
+        }
+
+        private static String problem(@Nullable Throwable failure) {
+            for (var cause = failure; cause != null; cause = cause.getCause()) {
+                if (cause instanceof ConnectException) {
+                    return "cannot be reached";
+                }
+                if (cause instanceof HttpTimeoutException) {
+                    return "timed out";
+                }
+            }
+            return "rejects spans";
+        }
+
+        @Override
+        public CompletableResultCode flush() {
+            return exporter.flush();
+        }
+
+        @Override
+        public CompletableResultCode shutdown() {
+            return exporter.shutdown();
+        }
+    }
+
+    /// Traces writes from their proposal to their result.
+    record WriteSpans(Tracer tracer) implements WriteTracer {
+        @Override
+        public @Nullable Write begin() {
+            var request = RequestSpans.of(Context.current());
+            if (request == null) {
+                return null;
+            }
+            var proposed = tracer.spanBuilder("proposed").setParent(Context.current()).startSpan();
+            return proposed.getSpanContext().isSampled() ? new Proposed(proposed, request) : null;
+        }
+
+        @Override
+        public Executor inCurrentTrace(Executor executor) {
+            return Context.current().wrap(executor);
+        }
+
+        private record Proposed(Span span, RequestSpans request) implements Write {
+            @Override
+            public TraceContext context() {
+                return TraceContexts.pack(span.getSpanContext());
+            }
+
+            @Override
+            public void end(@Nullable Throwable failure) {
+                if (failure != null) {
+                    span.setStatus(StatusCode.ERROR, failure.toString());
+                }
+                span.end();
+                request.onResult();
+            }
+        }
     }
 }

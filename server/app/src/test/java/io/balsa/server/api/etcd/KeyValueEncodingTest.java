@@ -3,8 +3,9 @@ package io.balsa.server.api.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
+import io.balsa.server.api.etcd.EtcdResponses.KeyValueEncoding;
 import io.balsa.server.service.codec.EtcdMessages;
 import io.balsa.wire.etcd.Event;
 import io.balsa.wire.etcd.Event.EventType;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import io.balsa.server.api.keys.KeySearch.SubstringSearch;
+
 import org.junit.jupiter.api.Test;
 
 import java.util.SplittableRandom;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import io.balsa.server.net.http.HttpRequest.HttpConnection;
+
 import org.junit.jupiter.api.Test;
 
 import java.nio.ByteBuffer;

@@ -13,7 +13,7 @@ import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.config.ConfigReader;
-import io.balsa.server.service.backup.snapshot.Progress;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 
 import org.jspecify.annotations.Nullable;

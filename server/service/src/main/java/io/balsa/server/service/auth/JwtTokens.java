@@ -3,6 +3,8 @@ package io.balsa.server.service.auth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.auth0.jwt.JWT;
 import com.auth0.jwt.interfaces.DecodedJWT;
@@ -15,8 +17,10 @@ import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.auth.TokenExtensions;
 import io.balsa.kv.store.auth.User;
+import io.balsa.server.service.admission.Pacer;
 import io.balsa.server.service.admission.Requester;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +30,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /// Tokens that are signed with the operator's keys and expire at a fixed time, like etcd's `jwt`
 /// tokens. They have etcd's claims, so etcd and any other holder of the keys can verify and issue
@@ -201,5 +207,52 @@ final class JwtTokens implements UserTokens {
     @Override
     public Runnable hold(String token) {
         return () -> {};
+    }
+
+    /// Limits how many invalid signatures a member verifies per second from each network. There is
+    /// no limit in total, with which some networks could lock the others out. Thread-safe.
+    static final class ForgeryBudget {
+        static final int PER_NETWORK_MAX = 10;
+
+        private static final long COST_NANOS = SECONDS.toNanos(1) / PER_NETWORK_MAX;
+
+        private final InstantSource clock;
+
+        private final Pacer networks = new Pacer(PER_NETWORK_MAX * COST_NANOS);
+
+        // Guarded by this, and cleared every second.
+        private final Set<String> forged = new HashSet<>();
+        private long second;
+
+        ForgeryBudget(InstantSource clock) {
+            this.clock = clock;
+        }
+
+        /// Whether to verify the token. One that has just failed is not verified again, so a single
+        /// client with an obsolete key does not exhaust the budget of its network.
+        ///
+        /// @throws RequestFailure if the budget is exhausted; the token may well be valid
+        synchronized boolean permits(Object network, String token) throws RequestFailure {
+            var now = clock.millis() / 1_000;
+            if (now != second) {
+                second = now;
+                forged.clear();
+            }
+            if (forged.contains(token)) {
+                return false;
+            }
+            if (networks.pauseNanos(network, MILLISECONDS.toNanos(clock.millis())) + COST_NANOS
+                    > 0) {
+                throw RequestFailure.rejected(
+                        Reason.OVERLOADED, "too many invalid tokens from this network");
+            }
+            return true;
+        }
+
+        /// The token's signature was invalid.
+        synchronized void charge(Object network, String token) {
+            networks.charge(network, COST_NANOS, MILLISECONDS.toNanos(clock.millis()));
+            forged.add(token);
+        }
     }
 }

@@ -6,8 +6,8 @@ import com.auth0.jwt.JWT;
 import com.auth0.jwt.algorithms.Algorithm;
 
 import io.balsa.kv.store.auth.AuthState;
+import io.balsa.kv.store.auth.AuthState.TokenExpiry;
 import io.balsa.kv.store.auth.Principal;
-import io.balsa.kv.store.auth.TokenExpiry;
 import io.balsa.kv.store.auth.TokenExtensions;
 import io.balsa.kv.store.auth.User;
 import io.balsa.kv.store.command.Command.ExtendTokens;

@@ -10,6 +10,7 @@ import io.balsa.server.service.store.ReplicatedStore;
 import org.jspecify.annotations.Nullable;
 
 import java.net.SocketAddress;
+import java.time.Duration;
 
 /// Issues and verifies the tokens of logged-in users. Every member accepts the tokens of all
 /// others. Thread-safe.
@@ -40,4 +41,13 @@ public sealed interface UserTokens permits SimpleTokens, JwtTokens {
 
     /// Counts a token as in use until the result is run, which must happen once.
     Runnable hold(String token);
+
+    /// Which tokens users get when they log in.
+    ///
+    /// @param ttl counted from the last use, or with `keys` from the login
+    /// @param keys the operator's own; null to sign with a key that the cluster creates
+    record TokenSettings(Duration ttl, @Nullable JwtKeys keys) {
+        /// As in etcd.
+        public static final Duration DEFAULT_TTL = Duration.ofMinutes(5);
+    }
 }

@@ -15,8 +15,8 @@ import io.balsa.raft.model.Role;
 import io.balsa.raft.node.Node;
 import io.balsa.server.service.health.HealthMonitor;
 import io.balsa.server.service.membership.ClusterAdmin;
-import io.balsa.server.service.membership.ClusterChange.Conditional;
-import io.balsa.server.service.membership.ClusterChange.Remove;
+import io.balsa.server.service.membership.ClusterAdmin.ClusterChange.Conditional;
+import io.balsa.server.service.membership.ClusterAdmin.ClusterChange.Remove;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.Scheduler;
@@ -267,5 +267,20 @@ public final class Autopilot {
                 member.health.priorityOf(best),
                 member.priority);
         return member.node.membership().transferLeadership(best);
+    }
+
+    /// What an operator decides about [Autopilot]. The leader's settings apply.
+    ///
+    /// @param isEnabled whether to change the membership and readmit members. Priorities apply
+    ///   anyway
+    /// @param stabilizationNanos how long a member must be healthy before it is promoted or given
+    ///   leadership, and unresponsive before another one may take its name or its address
+    /// @param deadNanos how long a member must be unresponsive before it is removed; 0 for never
+    /// @param votersMin dead voters are removed only while there are more voters than this
+    public record AutopilotSettings(
+            boolean isEnabled, long stabilizationNanos, long deadNanos, int votersMin) {
+        public boolean removesDeadMembers() {
+            return isEnabled && deadNanos > 0;
+        }
     }
 }

@@ -2,29 +2,44 @@ package io.balsa.server.service.backup;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static java.util.stream.Collectors.toSet;
 
-import io.balsa.server.service.backup.CheckSchedule.Item;
+import io.balsa.server.service.backup.BackupCheck.CheckSchedule.Item;
 import io.balsa.server.service.backup.ContinuousBackup.Parts;
-import io.balsa.server.service.backup.archive.DamagedObjectException;
-import io.balsa.server.service.backup.archive.Notice;
+import io.balsa.server.service.backup.archive.Archive.DamagedObjectException;
+import io.balsa.server.service.backup.archive.Branch;
 import io.balsa.server.service.backup.archive.ObjectName;
 import io.balsa.server.service.backup.archive.Timeline;
 import io.balsa.server.service.backup.archive.Timeline.Kind;
+import io.balsa.server.service.backup.archive.Timeline.Notice;
 import io.balsa.server.service.backup.archive.Timeline.Sealed;
+import io.balsa.server.service.backup.archive.ValueObject;
 import io.balsa.server.service.backup.format.BackupState;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
+import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.runtime.ServiceRuntime;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /// Reads the backup back, and uploads again what is damaged or missing. What the store no longer
 /// has becomes a gap, which a full checkpoint follows. It decrypts nothing. Its methods block, and
@@ -332,5 +347,150 @@ final class BackupCheck {
         checkpoints.reuse(List.of());
         changes.recordAll();
         log.update(BackupState.Builder::clearCheckpoint);
+    }
+
+    /// The timeline has an object that this cluster has not recorded, unless leadership was lost.
+    static final class ForkException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private ForkException() {
+            super("another writer uses the timeline");
+        }
+
+        /// @param listed change objects, in order
+        /// @param own some of this cluster's, which must fit among them
+        static void check(List<ObjectName> listed, List<ObjectName> own) {
+            var all = new ArrayList<>(listed);
+            all.addAll(own);
+            all.sort(Comparator.comparingLong(ObjectName::number));
+            if (Branch.forkOf(all) != Branch.NO_FORK) {
+                throw new ForkException();
+            }
+        }
+
+        /// @param listed change objects, in order
+        static void checkEnd(List<ObjectName> listed, ObjectName latest) {
+            if (!listed.isEmpty() && listed.getLast().number() > latest.number()) {
+                throw new ForkException();
+            }
+        }
+    }
+
+    /// Which objects to read back, and since when all that the latest state needs has been. Not
+    /// thread-safe.
+    static final class CheckSchedule {
+        /// What the latest state needs, with the Unix time before its last check; the longest ago
+        /// comes first.
+        private final SequencedMap<Item, Long> needed = new LinkedHashMap<>();
+
+        /// Of one earlier checkpoint, and the changes up to the next.
+        private final Deque<Item> older = new ArrayDeque<>();
+
+        /// An object.
+        ///
+        /// @param values null unless it is a value object
+        record Item(Kind kind, ObjectName name, @Nullable ValueObject values) {
+            static Item of(Kind kind, ObjectName name) {
+                return new Item(kind, name, null);
+            }
+
+            static Item of(ValueObject values) {
+                return new Item(Kind.VALUES, values.name(), values.whole());
+            }
+        }
+
+        /// Adds an object that was intact at this time, unless it is known.
+        void add(Item item, long millis) {
+            if (!needed.containsKey(item)) {
+                var isOldest = needed.isEmpty() || millis < needed.firstEntry().getValue();
+                var _ = isOldest ? needed.putFirst(item, millis) : needed.putLast(item, millis);
+            }
+        }
+
+        void addOlder(Item item) {
+            if (!needed.containsKey(item)) {
+                older.add(item);
+            }
+        }
+
+        boolean hasOlder() {
+            return !older.isEmpty();
+        }
+
+        void clearOlder() {
+            older.clear();
+        }
+
+        /// The needed objects of a kind.
+        List<Item> all(Kind kind) {
+            return needed.keySet().stream().filter(item -> item.kind == kind).toList();
+        }
+
+        void retain(Predicate<Item> isNeeded) {
+            needed.keySet().removeIf(isNeeded.negate());
+        }
+
+        /// The next object; null if none is due.
+        @Nullable Item due(long nowMillis, long periodMillis) {
+            var first = needed.firstEntry();
+            return first != null && Math.abs(nowMillis - first.getValue()) >= periodMillis
+                    ? first.getKey()
+                    : older.peekFirst();
+        }
+
+        void onChecked(Item item, long millis) {
+            older.remove(item);
+            if (needed.containsKey(item)) {
+                needed.putLast(item, millis);
+            }
+        }
+
+        /// All that is needed was intact at this Unix time or later; 0 if nothing is.
+        long checkedMillis() {
+            return needed.values().stream().mapToLong(Long::longValue).min().orElse(0);
+        }
+    }
+
+    /// Paces a background thread that reads the whole store, and logs its progress. The thread
+    /// works and pauses in equal slices, so it takes about half of a CPU, and of the disk's time.
+    static final class PacedScan implements Progress {
+        private static final Logger LOG = LoggerFactory.getLogger(PacedScan.class);
+        private static final long SLICE_NANOS = MILLISECONDS.toNanos(10);
+        private static final long LOG_INTERVAL_NANOS = SECONDS.toNanos(30);
+
+        private final String name;
+        private final ServiceRuntime runtime;
+        private final BooleanSupplier isCancelled;
+        private long sliceStartNanos;
+        private long loggedNanos;
+
+        /// @param name of the work, for the log
+        PacedScan(String name, ServiceRuntime runtime, BooleanSupplier isCancelled) {
+            this.name = name;
+            this.runtime = runtime;
+            this.isCancelled = isCancelled;
+            this.sliceStartNanos = runtime.scheduler().nanoTime();
+            this.loggedNanos = sliceStartNanos;
+        }
+
+        /// @throws CompletionException if the request was cancelled
+        @Override
+        public void report(String step, double part) {
+            var scheduler = runtime.scheduler();
+            var now = scheduler.nanoTime();
+            if (now - sliceStartNanos < SLICE_NANOS) {
+                return;
+            }
+            if (isCancelled.getAsBoolean()) {
+                throw new CompletionException(RequestFailure.cancelled());
+            }
+            if (now - loggedNanos >= LOG_INTERVAL_NANOS) {
+                loggedNanos = now;
+                LOG.info("{} {}: {}%", step, name, (int) (100 * part));
+            }
+            runtime.await(
+                    scheduler.completeOnTimeout(new CompletableFuture<>(), true, SLICE_NANOS));
+            sliceStartNanos = scheduler.nanoTime();
+        }
     }
 }

@@ -1,7 +1,8 @@
 package io.balsa.server.service.backup;
 
 import io.balsa.kv.store.command.RevisionTimes;
-import io.balsa.server.service.backup.archive.DamagedObjectException;
+import io.balsa.server.service.backup.BackupCheck.ForkException;
+import io.balsa.server.service.backup.archive.Archive.DamagedObjectException;
 import io.balsa.server.service.backup.archive.ObjectName;
 import io.balsa.server.service.backup.archive.Timeline;
 import io.balsa.server.service.backup.archive.Timeline.Kind;

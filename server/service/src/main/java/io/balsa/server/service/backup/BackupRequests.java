@@ -4,10 +4,14 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.StoreContent;
+import io.balsa.kv.store.KvStore.StoreContent;
+import io.balsa.kv.store.files.Pin;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.raft.Consistency;
-import io.balsa.server.service.backup.snapshot.KvHash;
+import io.balsa.raft.model.EntryId;
+import io.balsa.server.service.backup.BackupCheck.PacedScan;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.KvHash;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Call;
@@ -15,6 +19,7 @@ import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.wire.v1.Reason;
 
 import java.io.IOException;
@@ -24,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /// Creates the requests that read the whole store: backups and checksums.
 ///
@@ -178,5 +184,18 @@ public final class BackupRequests {
     /// Whether a backup is being sent.
     public boolean isDownloading() {
         return isDownloading.get();
+    }
+
+    /// Creates the backups of one store.
+    ///
+    /// @param cluster the cluster id, which is recorded in backups
+    /// @param pins see [KvStore#pin]
+    public record BackupFactory(ReplicatedStore store, long cluster, Supplier<Pin> pins) {
+        /// Prepares a backup of a view that is younger than a held pin. It blocks on disk I/O.
+        SnapshotWriter writer(StoreContent content, Progress progress) throws IOException {
+            var state = store.state();
+            var last = new EntryId(state.term(), state.appliedIndex());
+            return new SnapshotWriter(content, cluster, last, progress);
+        }
     }
 }

@@ -9,14 +9,14 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.server.service.backup.BackupLog.View;
 import io.balsa.server.service.backup.ContinuousBackup.Parts;
-import io.balsa.server.service.backup.archive.Decoded;
+import io.balsa.server.service.backup.archive.Archive.Decoded;
 import io.balsa.server.service.backup.archive.LeaseTtls;
 import io.balsa.server.service.backup.archive.ObjectName;
 import io.balsa.server.service.backup.archive.Timeline;
 import io.balsa.server.service.backup.archive.Timeline.Kind;
 import io.balsa.server.service.backup.archive.ValueObject;
 import io.balsa.server.service.backup.format.Contents;
-import io.balsa.server.service.backup.snapshot.Progress;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -8,6 +8,7 @@ import io.balsa.server.service.backup.archive.Archive;
 import io.balsa.server.service.backup.archive.ObjectName;
 import io.balsa.server.service.backup.archive.Timeline;
 import io.balsa.server.service.backup.archive.Timeline.Kind;
+import io.balsa.server.service.backup.archive.Timeline.Notice;
 import io.balsa.server.service.backup.archive.Timeline.Sealed;
 import io.balsa.server.service.backup.format.Contents;
 import io.balsa.server.service.backup.format.Envelope;
@@ -18,7 +19,10 @@ import io.balsa.server.service.time.TimeMarker;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 
@@ -146,4 +150,46 @@ public final class ContinuousBackup {
             term = current != null && current.poll() ? current : null;
         }
     }
+
+    /// The settings of the continuous backup.
+    ///
+    /// @param interval between uploads
+    /// @param retention how far back a restore can go
+    public record BackupSettings(BackupLocation location, Duration interval, Duration retention) {}
+
+    /// How far the continuous backup is, as the leader knows it.
+    ///
+    /// @param age every write that was acknowledged longer ago than this can be restored. If
+    ///   nothing is known to be restorable, the time since a leader had last caught up
+    /// @param span null if nothing is known to be restorable
+    /// @param timeline empty if it is not known yet
+    /// @param isDamaged whether damage has been found, and not dealt with yet
+    /// @param alarms the notices of the last day, in order
+    public record BackupStatus(
+            Duration age,
+            @Nullable Span span,
+            String timeline,
+            boolean isDamaged,
+            List<Notice> alarms) {
+        /// What has been uploaded and read back.
+        ///
+        /// @param oldest the time of the oldest checkpoint that no gap follows
+        /// @param revision that of the latest complete upload
+        /// @param checked all that `revision` needs was intact at this time, or later
+        public record Span(Instant oldest, long revision, Instant checked) {}
+
+        static BackupStatus unknown() {
+            return new BackupStatus(Duration.ZERO, null, "", false, List.of());
+        }
+
+        BackupStatus withAge(Duration other) {
+            return new BackupStatus(other, span, timeline, isDamaged, alarms);
+        }
+    }
+
+    /// Where a backup is kept.
+    ///
+    /// @param url `s3://BUCKET/PATH`, or a directory
+    /// @param keyFile has the age identities that encrypt it; null if it is not encrypted
+    public record BackupLocation(String url, @Nullable Path keyFile) {}
 }

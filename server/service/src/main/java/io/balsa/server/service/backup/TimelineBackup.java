@@ -3,17 +3,19 @@ package io.balsa.server.service.backup;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.toSet;
 
+import io.balsa.server.service.backup.BackupCheck.CheckSchedule;
+import io.balsa.server.service.backup.BackupCheck.CheckSchedule.Item;
 import io.balsa.server.service.backup.BackupLog.View;
-import io.balsa.server.service.backup.CheckSchedule.Item;
+import io.balsa.server.service.backup.ContinuousBackup.BackupSettings;
 import io.balsa.server.service.backup.ContinuousBackup.Parts;
 import io.balsa.server.service.backup.archive.Keyring;
-import io.balsa.server.service.backup.archive.Notice;
 import io.balsa.server.service.backup.archive.ObjectName;
 import io.balsa.server.service.backup.archive.Timeline;
 import io.balsa.server.service.backup.archive.Timeline.Kind;
+import io.balsa.server.service.backup.archive.Timeline.Notice;
 import io.balsa.server.service.backup.archive.Timeline.Sealed;
 import io.balsa.server.service.backup.archive.ValueObject;
-import io.balsa.server.service.backup.snapshot.Progress;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,8 +27,8 @@ import java.util.Collections;
 import java.util.List;
 
 /// The backup to one timeline during one term. It decides when a checkpoint, a check and an expiry
-/// are due. Its methods block, and one thread at a time calls them. Each throws a [ForkException]
-/// if it meets another writer.
+/// are due. Its methods block, and one thread at a time calls them. Each throws a
+/// [BackupCheck.ForkException] if it meets another writer.
 final class TimelineBackup {
     private static final Logger LOG = LoggerFactory.getLogger(TimelineBackup.class);
 

@@ -11,6 +11,8 @@ import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.wire.v1.Reason;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -114,5 +116,17 @@ public final class DebugRequests {
             }
         }
         return kept;
+    }
+
+    /// Describes a running member in files, without its secrets and stored values.
+    @FunctionalInterface
+    public interface Diagnostics {
+        /// For a member that does not own its process.
+        Diagnostics NONE = _ -> Map.of();
+
+        /// The files by name. May block.
+        ///
+        /// @param profilePeriod blocks for as long as the profile should run; null for no profile
+        Map<String, byte[]> collect(@Nullable Runnable profilePeriod);
     }
 }

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.joining;
 
 import io.balsa.kv.store.command.RevisionTimes;
-import io.balsa.kv.store.model.NoSpaceCause;
+import io.balsa.kv.store.model.Problem.NoSpaceCause;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.LogTrust;
@@ -13,7 +13,7 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.server.service.health.PeerReports.Known;
 import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.store.StoreUsage;
+import io.balsa.server.service.store.ReplicatedStore.StoreUsage;
 import io.balsa.wire.v1.ClusterHealth;
 import io.balsa.wire.v1.ClusterHealth.Member.State;
 import io.balsa.wire.v1.ClusterHealth.Problem;

@@ -9,6 +9,9 @@ import io.balsa.server.service.store.ReplicatedStore;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -119,5 +122,36 @@ public final class Readiness {
     public synchronized void end() {
         publish(false);
         hasEnded = true;
+    }
+
+    /// Counts the results of the named checks behind a member's health probes. Thread-safe.
+    public static final class CheckResults {
+        private final Map<List<String>, Result> results = new LinkedHashMap<>();
+
+        /// The runs of one check for one probe.
+        ///
+        /// @param probe `livez` or `readyz`
+        /// @param isPassing the result of the latest run
+        public record Result(
+                String probe, String check, long passes, long failures, boolean isPassing) {
+            private Result then(Result next) {
+                return new Result(
+                        probe,
+                        check,
+                        passes + next.passes,
+                        failures + next.failures,
+                        next.isPassing);
+            }
+        }
+
+        public synchronized void record(String probe, String check, boolean passed) {
+            var run = new Result(probe, check, passed ? 1 : 0, passed ? 0 : 1, passed);
+            results.merge(List.of(probe, check), run, Result::then);
+        }
+
+        /// The checks that have run.
+        public synchronized List<Result> all() {
+            return List.copyOf(results.values());
+        }
     }
 }

@@ -2,7 +2,7 @@ package io.balsa.server.service.lifecycle;
 
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.Identity;
-import io.balsa.server.service.autopilot.AutopilotSettings;
+import io.balsa.server.service.autopilot.Autopilot.AutopilotSettings;
 import io.balsa.server.service.membership.Address;
 
 import org.jspecify.annotations.Nullable;

@@ -17,20 +17,21 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.PrintableText;
 import io.balsa.server.service.join.JoinRequests;
-import io.balsa.server.service.lifecycle.Decision.Ask;
-import io.balsa.server.service.lifecycle.Decision.Discard;
-import io.balsa.server.service.lifecycle.Decision.Force;
-import io.balsa.server.service.lifecycle.Decision.Refuse;
-import io.balsa.server.service.lifecycle.Decision.Repair;
-import io.balsa.server.service.lifecycle.Decision.Restore;
-import io.balsa.server.service.lifecycle.Decision.Resume;
-import io.balsa.server.service.lifecycle.Decision.Start;
-import io.balsa.server.service.lifecycle.Decision.Wait;
-import io.balsa.server.service.lifecycle.Decision.Yield;
 import io.balsa.server.service.lifecycle.Holdings.Empty;
 import io.balsa.server.service.lifecycle.Holdings.Running;
 import io.balsa.server.service.lifecycle.Holdings.Stopped;
 import io.balsa.server.service.lifecycle.Intent.Discovery;
+import io.balsa.server.service.lifecycle.Rules.Decision;
+import io.balsa.server.service.lifecycle.Rules.Decision.Ask;
+import io.balsa.server.service.lifecycle.Rules.Decision.Discard;
+import io.balsa.server.service.lifecycle.Rules.Decision.Force;
+import io.balsa.server.service.lifecycle.Rules.Decision.Refuse;
+import io.balsa.server.service.lifecycle.Rules.Decision.Repair;
+import io.balsa.server.service.lifecycle.Rules.Decision.Restore;
+import io.balsa.server.service.lifecycle.Rules.Decision.Resume;
+import io.balsa.server.service.lifecycle.Rules.Decision.Start;
+import io.balsa.server.service.lifecycle.Rules.Decision.Wait;
+import io.balsa.server.service.lifecycle.Rules.Decision.Yield;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.request.NotAMember;
@@ -686,5 +687,16 @@ public final class Supervisor {
             }
             return description.build();
         }
+    }
+
+    /// Carries requests to the peer ports of other processes, where their [Supervisor] serves them.
+    @FunctionalInterface
+    public interface PeerNetwork {
+        /// Calls every address that `name` resolves to now. Never blocks. Each call completes or
+        /// fails within a few seconds, and one that fails may have been executed.
+        ///
+        /// @return the calls by address: at least one, which fails if the name cannot be resolved
+        CompletableFuture<SortedMap<String, CompletableFuture<JoinResponse>>> callEach(
+                Address name, JoinRequest request);
     }
 }

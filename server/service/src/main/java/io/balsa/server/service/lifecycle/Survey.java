@@ -6,6 +6,8 @@ import static java.util.stream.Collectors.joining;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.Identity;
+import io.balsa.server.service.lifecycle.Rules.Decision;
+import io.balsa.server.service.lifecycle.Supervisor.PeerNetwork;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.runtime.Scheduler;

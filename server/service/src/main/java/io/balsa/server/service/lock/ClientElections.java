@@ -18,6 +18,8 @@ import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.RangeQuery.Order;
 import io.balsa.kv.store.model.RangeQuery.SortBy;
 import io.balsa.raft.Consistency;
+import io.balsa.server.service.lock.Locks.LockFailure;
+import io.balsa.server.service.lock.Locks.LockHolder;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;

@@ -8,10 +8,10 @@ import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.store.StoreResult;
 import io.balsa.server.service.watch.EventBatch;
-import io.balsa.server.service.watch.WatchClient;
-import io.balsa.server.service.watch.WatchOptions;
-import io.balsa.server.service.watch.WatchOptions.Filter;
 import io.balsa.server.service.watch.WatchStream;
+import io.balsa.server.service.watch.WatchStream.WatchClient;
+import io.balsa.server.service.watch.WatchStream.WatchOptions;
+import io.balsa.server.service.watch.WatchStream.WatchOptions.Filter;
 import io.balsa.server.service.watch.Watcher;
 import io.balsa.wire.v1.Reason;
 

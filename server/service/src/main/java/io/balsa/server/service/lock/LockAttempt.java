@@ -21,10 +21,23 @@ import io.balsa.kv.store.model.RangeQuery.RevisionFilter;
 import io.balsa.kv.store.model.RangeQuery.SortBy;
 import io.balsa.kv.store.model.RangeQuery.Span;
 import io.balsa.raft.Consistency;
+import io.balsa.server.service.lock.Locks.LockFailure;
+import io.balsa.server.service.lock.Locks.LockHolder;
+import io.balsa.server.service.memory.Ledger.Account;
+import io.balsa.server.service.memory.MemoryBudget;
+import io.balsa.server.service.memory.Reservation;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.request.RequestMemory;
 import io.balsa.server.service.store.StoreResult;
+import io.balsa.server.service.watch.EventBatch;
+import io.balsa.server.service.watch.WatchHub;
+import io.balsa.server.service.watch.WatchStream;
+import io.balsa.server.service.watch.WatchStream.WatchClient;
+import io.balsa.server.service.watch.WatchStream.WatchOptions;
+import io.balsa.server.service.watch.WatchStream.WatchOptions.Filter;
+import io.balsa.server.service.watch.Watcher;
 import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
@@ -32,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /// One client's attempt to acquire a lock.
@@ -325,5 +339,131 @@ public final class LockAttempt {
                 next.accept(response);
             }
         });
+    }
+
+    /// The memory of what a [LockAttempt] does after its client has left, and so after the call's
+    /// memory is released. It is held while anything retains it. Thread-safe.
+    static final class CleanupMemory {
+        /// About what deleting a key takes, with the longest name.
+        private static final int BYTES = 3 << 10;
+
+        private final Reservation reservation;
+
+        // Guarded by this.
+        private int users;
+
+        CleanupMemory(RequestMemory call) {
+            var budget = call.budget(Account.STREAMS);
+            reservation =
+                    (budget != null ? budget : MemoryBudget.exclusive(Integer.MAX_VALUE))
+                            .reservation();
+        }
+
+        /// Returns false if there is no memory.
+        synchronized boolean retain() {
+            var hasMemory = users > 0 || reservation.add(BYTES);
+            users += hasMemory ? 1 : 0;
+            return hasMemory;
+        }
+
+        synchronized void release() {
+            if (--users == 0) {
+                reservation.release();
+            }
+        }
+    }
+
+    /// Notifies a [LockAttempt] once when one of the watched keys was, or may have been, deleted.
+    static final class DeletionWatch implements WatchClient {
+        private final LockAttempt attempt;
+        private final AtomicBoolean isClosed = new AtomicBoolean();
+        private volatile @Nullable WatchStream stream;
+
+        DeletionWatch(LockAttempt attempt) {
+            this.attempt = attempt;
+        }
+
+        /// @param revision the first revision at which a deletion counts
+        void start(WatchHub hub, Object owner, List<Bytes> keys, long revision) {
+            var opened = hub.open(this, owner, this, _ -> null);
+            stream = opened;
+            for (var key : keys) {
+                opened.create(
+                        new WatchOptions(
+                                KeyRange.of(key), revision, Filter.PUTS, false, false, false),
+                        0);
+            }
+            if (isClosed.get()) {
+                opened.close();
+            }
+        }
+
+        /// Cancels the watch, unless it has already ended.
+        ///
+        /// @return whether this call ended it
+        boolean end() {
+            if (!isClosed.compareAndSet(false, true)) {
+                return false;
+            }
+            var opened = stream;
+            if (opened != null) {
+                opened.close();
+            }
+            return true;
+        }
+
+        private void notifyAttempt() {
+            if (end()) {
+                attempt.onDeletion();
+            }
+        }
+
+        @Override
+        public boolean isReady() {
+            return true;
+        }
+
+        @Override
+        public void onEvents(Watcher watcher, EventBatch events, long revision) {
+            notifyAttempt();
+        }
+
+        @Override
+        public void onCancelled(long watchId, String reason, long revision) {
+            notifyAttempt();
+        }
+
+        @Override
+        public void onCompacted(long watchId, long compactedRevision) {
+            notifyAttempt();
+        }
+
+        @Override
+        public void onRejected(String reason, long revision) {
+            if (end()) {
+                attempt.fail(RequestFailure.rejected(Reason.OVERLOADED, reason));
+            }
+        }
+
+        @Override
+        public void onFailed(RequestFailure failure) {
+            notifyAttempt();
+        }
+
+        @Override
+        public void onStopped() {
+            if (end()) {
+                attempt.onStopped();
+            }
+        }
+
+        @Override
+        public void onCreated(long watchId, long revision) {}
+
+        @Override
+        public void onProgress(long watchId, long revision) {}
+
+        @Override
+        public void onRequestDone() {}
     }
 }

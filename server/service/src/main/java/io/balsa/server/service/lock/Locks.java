@@ -25,6 +25,7 @@ import io.balsa.server.service.store.StoreResult;
 import io.balsa.server.service.watch.WatchHub;
 import io.balsa.wire.v1.Reason;
 
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -202,5 +203,48 @@ public final class Locks {
 
     Leases leases() {
         return leases;
+    }
+
+    /// Why a client does not hold a lock or is not the leader. The messages are etcd's.
+    public static final class LockFailure extends Exception {
+        private static final long serialVersionUID = 1;
+
+        private LockFailure(String message) {
+            super(message, null, false, false);
+        }
+
+        /// The client's key was deleted while it waited, usually because its lease expired.
+        static LockFailure lostKey() {
+            return new LockFailure("mutex: session is expired");
+        }
+
+        /// The client is not, or is no longer, the leader.
+        static LockFailure notLeader() {
+            return new LockFailure("election: not leader");
+        }
+
+        /// The election has no candidate.
+        static LockFailure noLeader() {
+            return new LockFailure("election: no leader");
+        }
+    }
+
+    /// A client that holds a lock or has won an election.
+    ///
+    /// @param term the Raft term
+    /// @param revision the store's revision when it held the lock
+    /// @param key exists for as long as the client holds the lock
+    /// @param createRevision of the key. It is the fencing token: higher than that of any earlier
+    ///   holder
+    /// @param lease the lease that the key is attached to
+    public record LockHolder(long term, long revision, Bytes key, long createRevision, long lease) {
+        /// The name of the lock or election: the key up to its last slash.
+        public Bytes name() {
+            var end = key.size() - 1;
+            while (key.at(end) != '/') {
+                end--;
+            }
+            return Bytes.owning(Arrays.copyOf(key.array(), end));
+        }
     }
 }

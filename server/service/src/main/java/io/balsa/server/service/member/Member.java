@@ -19,30 +19,31 @@ import io.balsa.raft.model.Role;
 import io.balsa.raft.node.Node;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.server.service.admission.AdmissionController;
-import io.balsa.server.service.auth.AdminPolicy;
 import io.balsa.server.service.auth.Authenticator;
+import io.balsa.server.service.auth.Authenticator.AdminPolicy;
 import io.balsa.server.service.auth.Login;
 import io.balsa.server.service.auth.Passwords;
 import io.balsa.server.service.auth.RootPassword;
 import io.balsa.server.service.auth.UserTokens;
 import io.balsa.server.service.autopilot.Autopilot;
-import io.balsa.server.service.backup.BackupFactory;
 import io.balsa.server.service.backup.BackupRequests;
+import io.balsa.server.service.backup.BackupRequests.BackupFactory;
 import io.balsa.server.service.backup.ContinuousBackup;
 import io.balsa.server.service.compaction.AutomaticCompaction;
 import io.balsa.server.service.compaction.CompactionLog;
 import io.balsa.server.service.health.ApplyProbe;
-import io.balsa.server.service.health.CheckResults;
 import io.balsa.server.service.health.DiskProbe;
 import io.balsa.server.service.health.HealthMonitor;
 import io.balsa.server.service.health.LeaderPresence;
 import io.balsa.server.service.health.PeerReports;
 import io.balsa.server.service.health.Readiness;
+import io.balsa.server.service.health.Readiness.CheckResults;
 import io.balsa.server.service.health.ReportTransport;
-import io.balsa.server.service.join.JoinAudit;
 import io.balsa.server.service.join.JoinRequests;
+import io.balsa.server.service.join.JoinRequests.JoinAudit;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.lock.Locks;
+import io.balsa.server.service.member.MemberEnvironment.Tuning;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.MemberPublication;
 import io.balsa.server.service.pipeline.AccessControl;
@@ -50,7 +51,7 @@ import io.balsa.server.service.pipeline.MembershipRequests;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.StoreRequests;
 import io.balsa.server.service.quota.QuotaReplication;
-import io.balsa.server.service.quota.QuotaSizing;
+import io.balsa.server.service.quota.QuotaReplication.QuotaSizing;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.RequestDeadlines;
@@ -635,5 +636,21 @@ public final class Member implements AutoCloseable {
     /// Null if no backup is configured.
     public @Nullable ContinuousBackup backups() {
         return backups;
+    }
+
+    /// The steps of [Member#shutDown] that belong to the owner of the member's ports and threads.
+    ///
+    /// A step that waits calls `next` when it is done: the server blocks the thread that shuts it
+    /// down, and the simulator schedules an event.
+    public interface ShutdownSteps {
+        /// Waits for a step that has a timeout and never completes exceptionally.
+        void await(CompletableFuture<?> step, Runnable next);
+
+        /// Stops accepting calls, waits briefly for those in flight, and closes the client
+        /// connections.
+        void closePorts(Runnable next);
+
+        /// Closes what the stopped member ran on: its runtime, its peer connections and its disks.
+        void releaseResources();
     }
 }

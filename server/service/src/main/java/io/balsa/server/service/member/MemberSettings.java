@@ -3,11 +3,11 @@ package io.balsa.server.service.member;
 import io.balsa.kv.store.model.KvLimits;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.server.service.auth.RootPassword;
-import io.balsa.server.service.auth.TokenSettings;
-import io.balsa.server.service.autopilot.AutopilotSettings;
-import io.balsa.server.service.backup.BackupSettings;
+import io.balsa.server.service.auth.UserTokens.TokenSettings;
+import io.balsa.server.service.autopilot.Autopilot.AutopilotSettings;
+import io.balsa.server.service.backup.ContinuousBackup.BackupSettings;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
-import io.balsa.server.service.watch.WatchLimits;
+import io.balsa.server.service.watch.WatchHub.WatchLimits;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,9 @@
 package io.balsa.server.service.membership;
 
+import static java.util.Collections.unmodifiableSortedMap;
+import static java.util.Collections.unmodifiableSortedSet;
 import static java.util.concurrent.CompletableFuture.failedFuture;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftException;
@@ -15,9 +18,9 @@ import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.node.Node;
 import io.balsa.raft.node.metrics.RaftCounter;
-import io.balsa.server.service.membership.ClusterChange.AddLearner;
-import io.balsa.server.service.membership.ClusterChange.Conditional;
-import io.balsa.server.service.membership.ClusterChange.Transfer;
+import io.balsa.server.service.membership.ClusterAdmin.ClusterChange.AddLearner;
+import io.balsa.server.service.membership.ClusterAdmin.ClusterChange.Conditional;
+import io.balsa.server.service.membership.ClusterAdmin.ClusterChange.Transfer;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.RequestDeadlines;
@@ -29,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -176,5 +181,132 @@ public final class ClusterAdmin {
                                     ? RequestFailure.ofChange(known)
                                     : cause);
                 });
+    }
+
+    /// A request to change the cluster's membership or leader. Requesting a state that already
+    /// holds is not an error.
+    public sealed interface ClusterChange {
+        /// Adds a learner, or changes the address of an existing one.
+        ///
+        /// @param address its peer address, as `host:port`
+        /// @param autoPromote whether to promote it to voter once it has caught up
+        /// @param timeoutNanos how long to wait for it to catch up before responding; 0 responds as
+        ///   soon as it is a member
+        record AddLearner(MemberId member, String address, boolean autoPromote, long timeoutNanos)
+                implements ClusterChange {
+            /// The default time to wait for the learner to catch up.
+            public static final long DEFAULT_TIMEOUT_NANOS = SECONDS.toNanos(60);
+        }
+
+        /// Adds a learner with a new, never used id.
+        ///
+        /// @param address its peer address, as `host:port`
+        /// @param autoPromote whether to promote it to voter once it has caught up
+        record AddNewMember(String address, boolean autoPromote) implements ClusterChange {}
+
+        /// Promotes learners to voters, each once it has caught up.
+        record Promote(SortedSet<MemberId> learners) implements ClusterChange {
+            public Promote {
+                learners = unmodifiableSortedSet(learners);
+            }
+        }
+
+        /// Replaces the set of voters. It waits only if there are new ones.
+        ///
+        /// @param voters the voters with their addresses; an address may be empty for an existing
+        ///   member
+        /// @param retain whether to keep the former voters as learners
+        record ReplaceVoters(SortedMap<MemberId, String> voters, boolean retain)
+                implements ClusterChange {
+            public ReplaceVoters {
+                voters = unmodifiableSortedMap(voters);
+            }
+        }
+
+        /// Removes voters and learners. Their ids are never used again.
+        ///
+        /// @param waits whether the leader waits for a majority of the remaining voters, instead of
+        ///   rejecting the request at once. It never removes a member without one
+        record Remove(SortedSet<MemberId> members, boolean waits) implements ClusterChange {
+            public Remove {
+                members = unmodifiableSortedSet(members);
+            }
+        }
+
+        /// Changes the addresses of members.
+        ///
+        /// @param addresses the new addresses, as `host:port`
+        record Move(SortedMap<MemberId, String> addresses) implements ClusterChange {
+            public Move {
+                addresses = unmodifiableSortedMap(addresses);
+            }
+        }
+
+        /// Transfers leadership.
+        ///
+        /// @param to the next leader; null for the voter with the longest log
+        record Transfer(@Nullable MemberId to) implements ClusterChange {}
+
+        /// Executes `request`, or rejects it if it would have to wait for a member.
+        record Immediate(ClusterChange request) implements ClusterChange {}
+
+        /// A request, optionally conditional on the current membership.
+        ///
+        /// @param expected the entry of the expected membership; if another is in effect, the
+        ///   request is rejected. Null for any
+        record Conditional(ClusterChange request, @Nullable EntryId expected) {}
+
+        /// The request without a condition.
+        default Conditional unconditional() {
+            return new Conditional(this, null);
+        }
+    }
+
+    /// Validates peer addresses before they enter the log, where a wrong one is hard to correct.
+    static final class MemberAddressCheck {
+        private MemberAddressCheck() {}
+
+        static void check(SortedMap<MemberId, String> members) throws RequestFailure {
+            for (var entry : members.entrySet()) {
+                check(entry.getKey(), entry.getValue());
+            }
+        }
+
+        /// Checks that no other member has one of these addresses. Two members at one address would
+        /// shadow each other.
+        static void checkFree(SortedMap<MemberId, String> moved, Membership membership)
+                throws RequestFailure {
+            var all = new TreeMap<>(membership.addresses());
+            all.putAll(moved);
+            for (var entry : moved.entrySet()) {
+                for (var other : all.entrySet()) {
+                    if (!other.getKey().equals(entry.getKey())
+                            && other.getValue().equals(entry.getValue())) {
+                        throw RequestFailure.ofChange(
+                                new RaftException.ChangeRejected(
+                                        new ChangeRejection.MemberExists(other.getKey()),
+                                        ("member %s already has the address %s; remove or"
+                                                        + " move"
+                                                        + " it first")
+                                                .formatted(other.getKey(), other.getValue())));
+                    }
+                }
+            }
+        }
+
+        static void check(MemberId member, String text) throws RequestFailure {
+            String problem;
+            try {
+                var address = Address.parse(text);
+                if (address.port() != 0 && !address.isWildcard()) {
+                    return;
+                }
+                problem = "\"%s\" is not an address that peers can connect to".formatted(text);
+            } catch (IllegalArgumentException broken) {
+                problem = String.valueOf(broken.getMessage());
+            }
+            throw RequestFailure.rejected(
+                    Reason.INVALID, "invalid address for member %s: %s".formatted(member, problem));
+        }
     }
 }

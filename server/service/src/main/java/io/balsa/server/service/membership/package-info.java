@@ -1,6 +1,6 @@
 /// Cluster administration: bootstrapping, membership changes and leadership transfer.
 ///
-/// Start with [ClusterAdmin], which executes a [ClusterChange].
+/// Start with [ClusterAdmin], which executes a [ClusterAdmin.ClusterChange].
 @NullMarked
 package io.balsa.server.service.membership;
 

@@ -1,7 +1,7 @@
 package io.balsa.server.service.memory;
 
 import io.balsa.raft.transport.RateLimitedLog;
-import io.balsa.server.service.memory.Classification.Reserve;
+import io.balsa.server.service.memory.Ledger.Classification.Reserve;
 
 import org.slf4j.LoggerFactory;
 
@@ -102,5 +102,58 @@ public final class Ledger {
                         .formatted(bytesMax() >> 20);
         refusals.warn(what, "refused a request: %s of a client exceed %s".formatted(what, limit));
         return "%s of this client exceed %s".formatted(what, limit);
+    }
+
+    /// What memory is used for. The accounts draw on one total, and only responses may take all of
+    /// it. So calls that stay open leave room for requests, and requests for their responses.
+    public enum Account {
+        /// Requests that have arrived, completely or partly, and have no response yet.
+        REQUESTS(2),
+
+        /// What requests take in addition once they are decoded. This account has a total of its
+        /// own, because requests wait for it while they hold their bytes.
+        DECODED(1),
+
+        /// What has arrived of requests that wait for their memory, or for their service.
+        INPUT(3),
+
+        /// What connections hold for no request: incomplete frames, and headers and
+        /// acknowledgements that clients have not read.
+        BUFFERS(4),
+
+        /// Calls that stay open, such as streams and lock waits.
+        STREAMS(2),
+
+        /// Watches, with their keys.
+        WATCHES(3),
+
+        /// Responses that clients have not read yet.
+        RESPONSES(1);
+
+        private final int divisor;
+
+        Account(int divisor) {
+            this.divisor = divisor;
+        }
+
+        long bytesMax(long totalBytes) {
+            return totalBytes / divisor;
+        }
+    }
+
+    /// Whose budgets a request uses, and which.
+    ///
+    /// @param owner equal owners are one principal
+    /// @param isTrusted false for an unauthenticated client while authentication is enabled. All of
+    ///   those together get a quarter of each budget
+    public record Classification(Object owner, boolean isTrusted, Reserve reserve) {
+        /// The kinds of work that have budgets of their own.
+        public enum Reserve {
+            /// Ordinary work.
+            NONE,
+
+            /// Lease keep-alives.
+            RENEWAL
+        }
     }
 }

@@ -2,6 +2,8 @@ package io.balsa.server.service.memory;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.balsa.server.service.memory.Ledger.Account;
+
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,5 +1,8 @@
 package io.balsa.server.service.memory;
 
+import io.balsa.server.service.memory.Ledger.Account;
+import io.balsa.server.service.memory.Ledger.Classification;
+
 import java.util.List;
 
 /// One connection of one owner, as the [Ledger] knows it. Thread-safe.

@@ -2,6 +2,9 @@ package io.balsa.server.service.memory;
 
 import static io.balsa.server.service.memory.MemoryBudget.SMALL_BYTES_MAX;
 
+import io.balsa.server.service.memory.Ledger.Account;
+import io.balsa.server.service.memory.Ledger.Classification;
+
 import org.jspecify.annotations.Nullable;
 
 import java.lang.ref.WeakReference;

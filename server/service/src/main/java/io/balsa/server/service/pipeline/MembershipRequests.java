@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.server.service.membership.ClusterAdmin;
-import io.balsa.server.service.membership.ClusterChange;
+import io.balsa.server.service.membership.ClusterAdmin.ClusterChange;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.wire.v1.Reason;
 

@@ -11,7 +11,7 @@ import io.balsa.kv.store.model.Problem;
 import io.balsa.server.service.admission.AdmissionController;
 import io.balsa.server.service.admission.FairQueue;
 import io.balsa.server.service.admission.WorkClass;
-import io.balsa.server.service.memory.Account;
+import io.balsa.server.service.memory.Ledger.Account;
 import io.balsa.server.service.memory.MemoryBudget;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;

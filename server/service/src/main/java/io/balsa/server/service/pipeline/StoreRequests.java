@@ -3,7 +3,7 @@ package io.balsa.server.service.pipeline;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.kv.store.RequestValidation;
-import io.balsa.kv.store.SizeViolation;
+import io.balsa.kv.store.RequestValidation.SizeViolation;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.CommandRules;
@@ -17,10 +17,10 @@ import io.balsa.raft.Consistency;
 import io.balsa.server.service.admission.WorkClass;
 import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.store.IdempotencyToken;
 import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.store.RequestListener;
-import io.balsa.server.service.store.RequestListener.Access;
+import io.balsa.server.service.store.ReplicatedStore.IdempotencyToken;
+import io.balsa.server.service.store.ReplicatedStore.RequestListener;
+import io.balsa.server.service.store.ReplicatedStore.RequestListener.Access;
 import io.balsa.server.service.store.StoreResult;
 
 import org.jspecify.annotations.Nullable;

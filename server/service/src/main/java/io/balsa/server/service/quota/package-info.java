@@ -1,5 +1,5 @@
-/// The space quota: [QuotaSizing] fits it to a member's disk, and [QuotaReplication] makes it apply
-/// to the whole cluster. The store itself enforces it.
+/// The space quota: [QuotaReplication.QuotaSizing] fits it to a member's disk, and
+/// [QuotaReplication] makes it apply to the whole cluster. The store itself enforces it.
 @NullMarked
 package io.balsa.server.service.quota;
 

@@ -1,6 +1,6 @@
 package io.balsa.server.service.request;
 
-import io.balsa.kv.store.SizeViolation;
+import io.balsa.kv.store.RequestValidation.SizeViolation;
 import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.ValueUnavailableException;

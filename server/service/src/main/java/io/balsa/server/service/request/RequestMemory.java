@@ -1,6 +1,7 @@
 package io.balsa.server.service.request;
 
-import io.balsa.server.service.memory.Account;
+import io.balsa.server.service.memory.Ledger.Account;
+import io.balsa.server.service.memory.Ledger.Classification;
 import io.balsa.server.service.memory.MemoryBudget;
 
 import org.jspecify.annotations.Nullable;
@@ -28,5 +29,15 @@ public interface RequestMemory {
     /// the same one, and is settled when the call ends.
     default @Nullable MemoryBudget budget(Account account) {
         return null;
+    }
+
+    /// Decides whose budgets a call or HTTP request uses. It grants no permission.
+    @FunctionalInterface
+    interface CallClassifier {
+        /// Called once, on an event loop, when the headers have arrived. It must be cheap.
+        ///
+        /// @param endpoint the full name of a gRPC method, or an HTTP method and the actual path,
+        ///   such as `GET /kv/a`
+        Classification classify(String endpoint, Credentials credentials);
     }
 }

@@ -5,9 +5,11 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.StoreSpace.KeyStats;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.codec.CommandFormat.TraceContext;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.Command.Execute;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
@@ -17,6 +19,7 @@ import io.balsa.kv.store.files.Pin;
 import io.balsa.kv.store.index.OrderedKeyValues;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.LazyResult;
@@ -25,8 +28,8 @@ import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.StoreCounters;
-import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.Applied;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftState;
@@ -601,5 +604,81 @@ public final class ReplicatedStore {
 
     private EntryId now() {
         return new EntryId(node.state().term(), 0);
+    }
+
+    /// Identifies a write within a client session, so that it is applied exactly once however often
+    /// it is retried.
+    ///
+    /// @param isFirstAttempt whether the client has never sent it before. This is not part of the
+    ///   command
+    public record IdempotencyToken(SessionSerial serial, boolean isFirstAttempt) {}
+
+    /// Receives the outcome of each key-value request.
+    @FunctionalInterface
+    public interface RequestListener {
+        /// The kinds of requests.
+        enum Access {
+            READ,
+            /// A put or a transaction.
+            WRITE,
+            DELETE
+        }
+
+        /// Must be fast.
+        ///
+        /// @param succeeded false if the request failed or was rejected
+        void onEnd(Access access, boolean succeeded);
+    }
+
+    /// Traces writes through the cluster.
+    @FunctionalInterface
+    public interface WriteTracer {
+        /// Traces nothing, at no cost.
+        WriteTracer NOTHING = () -> null;
+
+        /// A write is about to be proposed. Returns null if it is not traced.
+        @Nullable Write begin();
+
+        /// An executor whose tasks belong to the trace of the request that this thread is serving.
+        default Executor inCurrentTrace(Executor executor) {
+            return executor;
+        }
+
+        /// A traced write.
+        interface Write {
+            /// The trace context that its command carries.
+            TraceContext context();
+
+            /// The write has completed.
+            ///
+            /// @param failure null if the command was applied
+            void end(@Nullable Throwable failure);
+        }
+    }
+
+    /// The figures of the store that only the apply thread can read.
+    ///
+    /// @param compactedRevision -1 before the first compaction
+    public record StoreUsage(
+            KeyStats keys,
+            long historyBytes,
+            long indexBytes,
+            long revision,
+            long compactedRevision) {
+        public static final StoreUsage EMPTY = new StoreUsage(new KeyStats(0, 0, 0), 0, 0, 0, -1);
+
+        public static StoreUsage of(KvStore store) {
+            return new StoreUsage(
+                    store.space().keyStats(),
+                    store.space().historyBytes(),
+                    store.space().indexBytes(),
+                    store.revision(),
+                    store.compactedRevision());
+        }
+
+        /// The size to which the quota applies.
+        public long sizeBytes() {
+            return keys.sizeBytes() + historyBytes;
+        }
     }
 }

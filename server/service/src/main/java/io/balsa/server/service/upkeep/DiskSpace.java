@@ -1,7 +1,7 @@
 package io.balsa.server.service.upkeep;
 
-import io.balsa.kv.store.files.Reserve;
 import io.balsa.kv.store.files.Upkeep;
+import io.balsa.kv.store.files.Upkeep.Reserve;
 import io.balsa.kv.store.files.Upkeep.Statistics;
 
 import org.slf4j.Logger;

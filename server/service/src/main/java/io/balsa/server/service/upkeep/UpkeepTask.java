@@ -1,12 +1,20 @@
 package io.balsa.server.service.upkeep;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.kv.store.files.Upkeep.Statistics;
+import io.balsa.kv.store.index.OrderedKeyValues;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.raft.Consistency;
 import io.balsa.raft.model.DiskState;
 import io.balsa.raft.node.Node;
+import io.balsa.raft.node.NodeTrigger;
 import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.server.service.compaction.CompactionLog;
@@ -14,11 +22,13 @@ import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.store.ReplicatedStore;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Runs the background work on the revision files, in short steps on one lane.
 ///
@@ -180,6 +190,281 @@ public final class UpkeepTask implements AutoCloseable {
             repair.close();
         } else {
             LOG.warn("the upkeep of the revision files is still waiting for the disk");
+        }
+    }
+
+    /// Frees the disk space of compacted history.
+    ///
+    /// Cleaning cannot go beyond the latest checkpoint, so this requests one when compactions have
+    /// removed enough to pay for writing the index.
+    ///
+    /// Each run frees one step, about 20 MB/s, plus a multiple of what clients have written since
+    /// the last run. The multiple grows with the dead share of the files, so cleaning overtakes any
+    /// writer before half of the files is dead.
+    static final class CleaningSchedule {
+        private static final Logger LOG = LoggerFactory.getLogger(CleaningSchedule.class);
+
+        private static final int STEPS_PER_FILE = 64;
+
+        /// At this dead share of the files, cleaning frees as much as clients write.
+        private static final double BALANCED_SHARE = 0.45;
+
+        /// A checkpoint is worthwhile if it frees this fraction of the files, and of one full file.
+        private static final int WORTHWHILE_DIVISOR = 8;
+
+        private static final long CHECKPOINT_PAUSE_NANOS = SECONDS.toNanos(1);
+
+        private final Upkeep files;
+        private final DiskSpace space;
+        private final NodeTrigger trigger;
+        private final CompactionLog compactions;
+
+        private long lastLiveBytes = Long.MAX_VALUE;
+        private CompletableFuture<?> checkpoint = completedFuture(null);
+        private long checkpointAt;
+
+        /// The part of the compactions' total that a checkpoint covers, or has been requested for.
+        private long coveredBytes;
+
+        private long requestedBytes;
+
+        CleaningSchedule(
+                Upkeep files,
+                DiskSpace space,
+                NodeTrigger trigger,
+                CompactionLog compactions,
+                long now) {
+            this.files = files;
+            this.space = space;
+            this.trigger = trigger;
+            this.compactions = compactions;
+            this.checkpointAt = now;
+        }
+
+        /// Returns whether there is more to do.
+        boolean advance(Statistics statistics, long now) {
+            var isDiskShort = space.isFull() || space.freeBytes() < statistics.bytes() / 2;
+            considerCheckpoint(statistics, isDiskShort, now);
+            var step = Math.ceilDiv(files.fileBytes(), STEPS_PER_FILE);
+            var allowance = step + extraBytes(statistics);
+            try {
+                for (var left = isDiskShort ? files.fileBytes() : allowance;
+                        left > 0;
+                        left -= step) {
+                    if (!files.clean(step)) {
+                        return !checkpoint.isDone();
+                    }
+                }
+            } catch (IOException problem) {
+                LOG.warn(
+                        "could not clean the revision files: {}. Retrying after the next snapshot",
+                        problem.getMessage());
+            }
+            return true;
+        }
+
+        /// Whether a compaction waits for its checkpoint or for cleaning.
+        boolean hasWork(Statistics statistics) {
+            return statistics.deadBytes() > 0
+                    || compactions.totals().revision()
+                            > Math.max(0, statistics.checkpoint().compactedRevision());
+        }
+
+        private long extraBytes(Statistics statistics) {
+            var liveBytes = statistics.bytes() - statistics.deadBytes();
+            var written = Math.max(0, liveBytes - lastLiveBytes);
+            lastLiveBytes = Math.max(0, liveBytes);
+            var deadShare = (double) statistics.deadBytes() / Math.max(1, statistics.bytes());
+            return Math.min((long) (written * deadShare / BALANCED_SHARE), files.fileBytes());
+        }
+
+        private void considerCheckpoint(Statistics statistics, boolean isDiskShort, long now) {
+            if (!checkpoint.isDone() || now - checkpointAt < 0) {
+                return;
+            }
+            var compacted = compactions.totals();
+            if (statistics.checkpoint().compactedRevision() >= compacted.revision()) {
+                coveredBytes = compacted.bytes();
+            } else if (!checkpoint.isCompletedExceptionally()) {
+                coveredBytes = Math.max(coveredBytes, requestedBytes);
+            }
+            var base = Math.max(files.fileBytes(), isDiskShort ? 0 : statistics.bytes());
+            if (compacted.bytes() - coveredBytes > base / WORTHWHILE_DIVISOR) {
+                requestedBytes = compacted.bytes();
+                checkpointAt = now + CHECKPOINT_PAUSE_NANOS;
+                checkpoint = trigger.snapshot();
+            }
+        }
+    }
+
+    /// Keeps the Raft log short while the disk is nearly full.
+    ///
+    /// The log may otherwise be larger than the reserve of [DiskSpace]. A member that catches up
+    /// would then need more space than the others had when they raised `NOSPACE`. Once its disk is
+    /// full, it can take no snapshot, and so can never purge that log.
+    static final class LogTrimming {
+        /// The log is purged whenever the revision files have grown by this fraction of the
+        /// reserve.
+        private static final int RESERVE_DIVISOR = 4;
+
+        private final DiskSpace space;
+        private final NodeTrigger trigger;
+
+        private CompletableFuture<?> trimming = completedFuture(null);
+
+        /// The smallest size of the revision files since the last attempt.
+        private long trimmedAtBytes = Long.MIN_VALUE;
+
+        LogTrimming(DiskSpace space, NodeTrigger trigger) {
+            this.space = space;
+            this.trigger = trigger;
+        }
+
+        void advance(Statistics statistics) {
+            trimmedAtBytes = Math.min(trimmedAtBytes, statistics.bytes());
+            if (!space.isNearlyFull()
+                    || !trimming.isDone()
+                    || statistics.bytes()
+                            < trimmedAtBytes + space.reserveBytes() / RESERVE_DIVISOR) {
+                return;
+            }
+            trimmedAtBytes = statistics.bytes();
+            trimming = trigger.snapshot().thenAccept(last -> trigger.purge(last.index()));
+        }
+    }
+
+    /// Counts and logs the keys whose latest value is lost, until all are overwritten or deleted.
+    /// That takes a pass over the index, so it is done only while there are any.
+    static final class LostKeys {
+        private static final Logger LOG = LoggerFactory.getLogger(LostKeys.class);
+
+        private static final long PERIOD_NANOS = SECONDS.toNanos(2);
+        private static final int LOGGED_KEYS_MAX = 1_000;
+
+        private final Upkeep files;
+        private final ReplicatedStore store;
+        private @Nullable CompletableFuture<OrderedKeyValues> view;
+        private long loggedDigest;
+        private long countAt;
+        private volatile long count;
+
+        LostKeys(Upkeep files, ReplicatedStore store, long now) {
+            this.files = files;
+            this.store = store;
+            this.countAt = now;
+        }
+
+        void advance(long now) {
+            var lost = files.lost();
+            var isNew = lost.digest() != loggedDigest;
+            if (view == null && (isNew || (count > 0 && now - countAt >= 0))) {
+                view = store.queryAsCluster(KvStore::frozenKeyValues, Consistency.LOCAL);
+            }
+            if (view != null && view.isDone()) {
+                if (!view.isCompletedExceptionally()) {
+                    count = count(view.resultNow(), isNew);
+                    loggedDigest = lost.digest();
+                }
+                view = null;
+                countAt = now + PERIOD_NANOS;
+            }
+        }
+
+        private static long count(OrderedKeyValues keyValues, boolean logs) {
+            var found = new long[1];
+            keyValues.scan(
+                    KeyRange.ALL,
+                    keyValue -> {
+                        if (keyValue.isLost() && ++found[0] <= LOGGED_KEYS_MAX && logs) {
+                            LOG.error(
+                                    "the value of key {} is lost: overwrite or delete it",
+                                    keyValue.key());
+                        }
+                        return true;
+                    });
+            return found[0];
+        }
+
+        /// Thread-safe.
+        long count() {
+            return count;
+        }
+    }
+
+    /// Verifies all revision files once per interval, so that damage to cold values is found while
+    /// other members still have good copies. The first pass begins soon after the start, because a
+    /// member may never run for a whole interval.
+    static final class ScrubSchedule {
+        private static final Logger LOG = LoggerFactory.getLogger(ScrubSchedule.class);
+
+        private static final long FIRST_DELAY_NANOS = MINUTES.toNanos(1);
+        private static final long STEP_NANOS = SECONDS.toNanos(1);
+
+        /// The slowest pace, 4 MiB/s by default.
+        private static final int STEPS_PER_FILE = 16;
+
+        private final Upkeep files;
+        private final long intervalNanos;
+
+        private long stepAt;
+        private long passBegunAt;
+
+        /// The total of scrubbed bytes when the current pass began; negative between passes.
+        private long bytesBeforePass = -1;
+
+        private final AtomicLong passes = new AtomicLong();
+        private volatile double share;
+
+        ScrubSchedule(Upkeep files, long intervalNanos, long now) {
+            this.files = files;
+            this.intervalNanos = intervalNanos;
+            this.stepAt = now + Math.min(FIRST_DELAY_NANOS, intervalNanos);
+        }
+
+        void advance(Statistics statistics, long now) {
+            if (intervalNanos == Long.MAX_VALUE || now - stepAt < 0) {
+                return;
+            }
+            if (bytesBeforePass < 0) {
+                bytesBeforePass = statistics.scrubbedBytes();
+                passBegunAt = now;
+            }
+            var scrubbed = statistics.scrubbedBytes() - bytesBeforePass;
+            share = Math.min(1, (double) scrubbed / Math.max(1, statistics.bytes()));
+            stepAt = now + STEP_NANOS;
+            try {
+                if (!files.scrub(stepBytes(statistics))) {
+                    endPass(statistics, now);
+                }
+            } catch (IOException problem) {
+                LOG.warn("the scrub could not verify a revision file: {}", problem.getMessage());
+            }
+        }
+
+        /// At most one file, because fsyncs and cleaning wait meanwhile.
+        private long stepBytes(Statistics statistics) {
+            var needed = statistics.bytes() / Math.ceilDiv(intervalNanos, STEP_NANOS);
+            var least = Math.ceilDiv(files.fileBytes(), STEPS_PER_FILE);
+            return Math.clamp(needed, least, files.fileBytes());
+        }
+
+        private void endPass(Statistics statistics, long now) {
+            LOG.info(
+                    "scrubbed {} revision files in {} s",
+                    statistics.files(),
+                    NANOSECONDS.toSeconds(now - passBegunAt));
+            passes.incrementAndGet();
+            share = 1;
+            bytesBeforePass = -1;
+            stepAt = passBegunAt + intervalNanos;
+        }
+
+        long passes() {
+            return passes.get();
+        }
+
+        double share() {
+            return share;
         }
     }
 }

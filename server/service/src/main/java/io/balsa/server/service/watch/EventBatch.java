@@ -1,11 +1,25 @@
 package io.balsa.server.service.watch;
 
-import io.balsa.server.service.watch.WatchOptions.Filter;
+import io.balsa.kv.store.files.Pin;
+import io.balsa.kv.store.model.RevisionChanges.PagedChanges;
+import io.balsa.server.service.watch.WatchEvent.EventEncoder;
+import io.balsa.server.service.watch.WatchStream.WatchOptions.Filter;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
+import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.RandomAccess;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /// Events that are sent together. All watches of the same keys share them, so they are encoded
 /// once, unless they are too large for memory ([#isLarge]).
@@ -79,8 +93,8 @@ public final class EventBatch {
         Runnable reserve(long bytes) throws E;
     }
 
-    /// Keeps the values readable until [#release]. Call it from [WatchClient#onEvents]. All clients
-    /// of a batch have the same owner, so only the first is charged for its memory.
+    /// Keeps the values readable until [#release]. Call it from [WatchStream.WatchClient#onEvents].
+    /// All clients of a batch have the same owner, so only the first is charged for its memory.
     public synchronized <E extends Exception> void retain(Budget<E> budget) throws E {
         if (holders == 0) {
             releaseMemory =
@@ -167,5 +181,136 @@ public final class EventBatch {
         var joined = ByteBuffer.allocate(bytes);
         parts.forEach(joined::put);
         return joined.array();
+    }
+
+    /// A [Pin] that stays open until each of its holders has released it. Thread-safe.
+    static final class SharedPin {
+        private final Pin pin;
+        private final AtomicInteger holders = new AtomicInteger(1);
+
+        SharedPin(Pin pin) {
+            this.pin = pin;
+        }
+
+        void retain() {
+            holders.incrementAndGet();
+        }
+
+        /// Each holder calls it once.
+        void release() {
+            if (holders.decrementAndGet() == 0) {
+                pin.close();
+            }
+        }
+    }
+
+    /// The events that a watch wants of a large revision. It holds only where they are, which takes
+    /// one entry for each operation of the revision at most. See [PagedChanges] for how it may be
+    /// used.
+    static final class SelectedEvents extends AbstractList<WatchEvent> implements RandomAccess {
+        /// Events that take more memory stay on the disk.
+        static final long HEAP_BYTES_MAX = 256 << 10;
+
+        private final PagedChanges changes;
+        private final EventEncoder encoder;
+
+        /// For the first event of each run of consecutive changes, the index of its change.
+        private final NavigableMap<Integer, Integer> runs;
+
+        private int size;
+
+        // While events are selected.
+        private final List<WatchEvent> first = new ArrayList<>();
+        private long heapBytes;
+        private int nextIndex = -1;
+
+        SelectedEvents(PagedChanges changes, EventEncoder encoder) {
+            this(changes, encoder, new TreeMap<>(), 0);
+        }
+
+        private SelectedEvents(
+                PagedChanges changes,
+                EventEncoder encoder,
+                NavigableMap<Integer, Integer> runs,
+                int size) {
+            this.changes = changes;
+            this.encoder = encoder;
+            this.runs = runs;
+            this.size = size;
+        }
+
+        /// Adds the change at this index, which follows all that were added before.
+        void select(int index) {
+            if (index != nextIndex) {
+                runs.put(size, index);
+            }
+            nextIndex = index + 1;
+            size++;
+            if (heapBytes <= HEAP_BYTES_MAX) {
+                first.add(get(size - 1));
+                heapBytes += first.getLast().heapBytes();
+            }
+        }
+
+        /// The selected events: a list that needs no disk, or else one like this.
+        List<WatchEvent> inMemoryIfFew() {
+            return first.size() == size ? first : copy();
+        }
+
+        /// The same events for another reader.
+        SelectedEvents copy() {
+            return new SelectedEvents(changes.copy(), encoder, runs, size);
+        }
+
+        @Override
+        public WatchEvent get(int position) {
+            var run = runs.floorEntry(position);
+            return new WatchEvent(
+                    changes.get(run.getValue() + position - run.getKey()), position, encoder);
+        }
+
+        @Override
+        public int size() {
+            return size;
+        }
+    }
+
+    /// What the hub needs to read changes that are not in memory: pins, and threads that may block.
+    /// Thread-safe.
+    static final class DiskReads {
+        private final Supplier<Pin> pins;
+        private final Executor threads;
+
+        /// The pins of the reads in progress, which never finish if the hub is closed.
+        private final Set<SharedPin> held = ConcurrentHashMap.newKeySet();
+
+        DiskReads(Supplier<Pin> pins, Executor threads) {
+            this.pins = pins;
+            this.threads = threads;
+        }
+
+        SharedPin pin() {
+            var pin = new SharedPin(pins.get());
+            held.add(pin);
+            return pin;
+        }
+
+        void unpin(SharedPin pin) {
+            if (held.remove(pin)) {
+                pin.release();
+            }
+        }
+
+        /// Runs `read` on another thread. It returns how the hub's thread continues.
+        ///
+        /// @param hub runs a task on the hub's thread, where an unexpected failure is thrown
+        void execute(Supplier<Runnable> read, Executor hub) {
+            var outcome = CompletableFuture.supplyAsync(read, threads);
+            var _ = outcome.whenComplete((_, _) -> hub.execute(() -> outcome.resultNow().run()));
+        }
+
+        void close() {
+            held.forEach(this::unpin);
+        }
     }
 }

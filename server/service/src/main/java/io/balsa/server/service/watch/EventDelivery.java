@@ -1,12 +1,15 @@
 package io.balsa.server.service.watch;
 
-import static io.balsa.server.service.watch.JobStack.once;
+import static io.balsa.server.service.watch.EventDispatcher.JobStack.once;
 
-import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.RevisionChanges;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.kv.store.model.ValueUnavailableException;
+import io.balsa.server.service.watch.EventBatch.SharedPin;
+import io.balsa.server.service.watch.EventDispatcher.JobStack;
 import io.balsa.server.service.watch.WatchEvent.EventEncoder;
+import io.balsa.server.service.watch.WatcherGroup.WatcherList;
 
 import org.jspecify.annotations.Nullable;
 

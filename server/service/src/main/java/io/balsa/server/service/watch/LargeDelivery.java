@@ -1,15 +1,20 @@
 package io.balsa.server.service.watch;
 
-import static io.balsa.server.service.watch.JobStack.once;
+import static io.balsa.server.service.watch.EventDispatcher.JobStack.once;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
-import io.balsa.kv.store.model.PagedChanges;
+import io.balsa.kv.store.model.RevisionChanges.PagedChanges;
 import io.balsa.kv.store.model.ValueUnavailableException;
+import io.balsa.server.service.watch.EventBatch.SelectedEvents;
+import io.balsa.server.service.watch.EventBatch.SharedPin;
 import io.balsa.server.service.watch.EventDelivery.Receiver;
-import io.balsa.server.service.watch.JobStack.Job;
+import io.balsa.server.service.watch.EventDispatcher.JobStack;
+import io.balsa.server.service.watch.EventDispatcher.JobStack.Job;
 import io.balsa.server.service.watch.WatchEvent.EventEncoder;
-import io.balsa.server.service.watch.WatchOptions.Filter;
+import io.balsa.server.service.watch.WatchStream.WatchOptions;
+import io.balsa.server.service.watch.WatchStream.WatchOptions.Filter;
+import io.balsa.server.service.watch.WatcherGroup.WatcherList;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.balsa.server.service.watch;
 
 import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,23 +1,34 @@
 package io.balsa.server.service.watch;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.runtime.ServiceRuntime;
-import io.balsa.server.service.watch.JobStack.Job;
+import io.balsa.server.service.watch.EventBatch.DiskReads;
+import io.balsa.server.service.watch.EventDispatcher.JobStack;
+import io.balsa.server.service.watch.EventDispatcher.JobStack.Job;
+import io.balsa.server.service.watch.EventDispatcher.ProgressSchedule;
 import io.balsa.server.service.watch.WatchEvent.EventEncoder;
+import io.balsa.server.service.watch.WatchOwner.IdleOwners;
+import io.balsa.server.service.watch.WatchOwner.OwnerQueue;
+import io.balsa.server.service.watch.WatchOwner.WatchBudget;
+import io.balsa.server.service.watch.WatchStream.WatchClient;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -25,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -376,5 +388,80 @@ public final class WatchHub implements AutoCloseable {
 
     void countBehind(int more) {
         behind += more;
+    }
+
+    /// Limits on watches.
+    ///
+    /// @param connectionWatchesMax the maximum number of watches per connection
+    /// @param progressIntervalNanos the interval between progress notifications, for watches that
+    ///   request them
+    public record WatchLimits(int connectionWatchesMax, long progressIntervalNanos) {
+        public static final int CONNECTION_WATCHES_MAX = 200_000;
+
+        /// etcd's default.
+        public static final long PROGRESS_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(10);
+    }
+
+    /// Watch statistics.
+    ///
+    /// @param behind the number of watches that have not sent all changes yet, because they started
+    ///   in the past or their clients are slow
+    /// @param events the number of events sent since startup
+    public record WatchStatistics(long streams, long watches, long behind, long events) {
+        static final WatchStatistics NONE = new WatchStatistics(0, 0, 0, 0);
+    }
+
+    /// Caches recently encoded events, so that owners that send the same change at about the same
+    /// time share its bytes.
+    static final class EncodingCache implements EventEncoder {
+        private static final long BYTES_MAX = 4 << 20;
+
+        /// The approximate overhead of a cache entry.
+        private static final int ENTRY_BYTES = 256;
+
+        private final EventEncoder encoder;
+        private Map<EventId, byte[]> cached = new HashMap<>();
+        private long bytes;
+
+        /// Each owner that loads a change has its own copy of it.
+        private record EventId(long revision, Bytes key, boolean hasPrevious)
+                implements Comparable<EventId> {
+            private static final Comparator<EventId> ORDER =
+                    Comparator.comparingLong(EventId::revision)
+                            .thenComparing(EventId::key)
+                            .thenComparing(EventId::hasPrevious);
+
+            /// Keeps the map fast if a client chooses keys whose hashes collide.
+            @Override
+            public int compareTo(EventId other) {
+                return ORDER.compare(this, other);
+            }
+        }
+
+        EncodingCache(EventEncoder encoder) {
+            this.encoder = encoder;
+        }
+
+        @Override
+        public byte[] encode(KeyChange change, boolean previous) {
+            var id = new EventId(change.keyValue().modRevision(), change.key(), previous);
+            var encoded = cached.get(id);
+            if (encoded == null) {
+                if (bytes > BYTES_MAX) {
+                    clear();
+                }
+                encoded = encoder.encode(change, previous);
+                cached.put(id, encoded);
+                bytes += ENTRY_BYTES + encoded.length;
+            }
+            return encoded;
+        }
+
+        void clear() {
+            if (bytes > 0) {
+                cached = new HashMap<>();
+                bytes = 0;
+            }
+        }
     }
 }

@@ -1,11 +1,12 @@
 package io.balsa.server.service.watch;
 
-import static io.balsa.server.service.watch.JobStack.once;
+import static io.balsa.server.service.watch.EventDispatcher.JobStack.once;
 
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.watch.JobStack.Job;
+import io.balsa.server.service.watch.EventDispatcher.JobStack.Job;
 import io.balsa.server.service.watch.Watcher.State;
 
 import org.jspecify.annotations.Nullable;
@@ -374,6 +375,110 @@ public final class WatchStream {
                 client.onProgress(watcher.id(), revision);
             }
             watcher.isQuiet = true;
+        }
+    }
+
+    /// Receives the events of a [WatchStream]. All calls come from the hub's thread, and must not
+    /// block.
+    public interface WatchClient {
+        /// Whether the client can accept more events. After returning false, call
+        /// [WatchStream#resume] once it can. Until then it gets no events and none are buffered:
+        /// the changes stay in the log.
+        boolean isReady();
+
+        /// Like [#isReady], for events that need about this much memory until they are sent.
+        default boolean isReadyFor(long bytes) {
+            return isReady();
+        }
+
+        /// A watch was created. Its events follow.
+        ///
+        /// @param revision of the store
+        void onCreated(long watchId, long revision);
+
+        /// A watch was rejected.
+        ///
+        /// @param revision of the store
+        void onRejected(String reason, long revision);
+
+        /// Receives the next events of a watch: all events of one or more revisions. Their values
+        /// may be on the disk, and stay readable until it returns: see also [EventBatch#isLarge].
+        ///
+        /// @param revision the watch has now sent everything up to this revision
+        void onEvents(Watcher watcher, EventBatch events, long revision);
+
+        /// A watch has sent everything up to `revision`.
+        ///
+        /// @param watchId or [WatchStream#ALL] for every watch of the stream
+        void onProgress(long watchId, long revision);
+
+        /// A watch was cancelled.
+        ///
+        /// @param reason empty if the client requested it
+        /// @param revision of the store
+        void onCancelled(long watchId, String reason, long revision);
+
+        /// A watch was cancelled because its next changes are compacted.
+        ///
+        /// @param compactedRevision the first revision that a watch can start at
+        void onCompacted(long watchId, long compactedRevision);
+
+        /// The last request is handled. The client may send the next one.
+        void onRequestDone();
+
+        /// The stream has ended because its next events cannot be read. Nothing follows.
+        void onFailed(RequestFailure failure);
+
+        /// The member is shutting down.
+        void onStopped();
+    }
+
+    /// The options that a client created a watch with.
+    ///
+    /// @param startRevision the first revision to send; 0 means the next one
+    /// @param filter events to omit
+    /// @param previous whether to include the previous key-value in each event
+    /// @param progress whether to send periodic progress notifications while there are no events
+    /// @param fragments whether to split large responses
+    public record WatchOptions(
+            KeyRange keys,
+            long startRevision,
+            Filter filter,
+            boolean previous,
+            boolean progress,
+            boolean fragments) {
+
+        /// Events to leave out.
+        public enum Filter {
+            NOTHING,
+            PUTS,
+            DELETES,
+            EVERYTHING;
+
+            /// The filter for these two options.
+            ///
+            /// @param noPuts leave puts out
+            /// @param noDeletes leave deletions out
+            public static Filter of(boolean noPuts, boolean noDeletes) {
+                if (noPuts) {
+                    return noDeletes ? EVERYTHING : PUTS;
+                }
+                return noDeletes ? DELETES : NOTHING;
+            }
+
+            boolean passes(KeyChange change) {
+                return switch (this) {
+                    case NOTHING -> true;
+                    case PUTS -> change.isDelete();
+                    case DELETES -> !change.isDelete();
+                    case EVERYTHING -> false;
+                };
+            }
+        }
+
+        /// All changes of some keys, from a revision on.
+        public static WatchOptions of(KeyRange keys, long startRevision) {
+            return new WatchOptions(keys, startRevision, Filter.NOTHING, false, false, false);
         }
     }
 }

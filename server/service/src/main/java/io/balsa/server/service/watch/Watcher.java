@@ -1,5 +1,7 @@
 package io.balsa.server.service.watch;
 
+import io.balsa.server.service.watch.WatchStream.WatchOptions;
+
 import org.jspecify.annotations.Nullable;
 
 /// One watch of a client.

@@ -2,7 +2,7 @@
 ///
 /// Start with [WatchHub]. Its thread reads changes from the store's `KeyChangeLog`, finds the
 /// watches of the changed keys, and sends them the events. An API opens a [WatchStream] for each
-/// client stream, and implements [WatchClient] to receive the events.
+/// client stream, and implements [WatchStream.WatchClient] to receive the events.
 @NullMarked
 package io.balsa.server.service.watch;
 

@@ -2,7 +2,8 @@ package io.balsa.server.service.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.server.service.memory.Account;
+import io.balsa.server.service.lock.LockAttempt.CleanupMemory;
+import io.balsa.server.service.memory.Ledger.Account;
 import io.balsa.server.service.memory.MemoryBudget;
 import io.balsa.server.service.request.RequestMemory;
 

@@ -1,11 +1,13 @@
 package io.balsa.server.service.memory;
 
-import static io.balsa.server.service.memory.Account.REQUESTS;
-import static io.balsa.server.service.memory.Account.RESPONSES;
+import static io.balsa.server.service.memory.Ledger.Account.REQUESTS;
+import static io.balsa.server.service.memory.Ledger.Account.RESPONSES;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.server.service.memory.Classification.Reserve;
+import io.balsa.server.service.memory.Ledger.Account;
+import io.balsa.server.service.memory.Ledger.Classification;
+import io.balsa.server.service.memory.Ledger.Classification.Reserve;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,6 +3,7 @@ package io.balsa.server.service.quota;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.store.model.Quota;
+import io.balsa.server.service.quota.QuotaReplication.QuotaSizing;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.server.service.watch.WatchOptions.Filter;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
+import io.balsa.server.service.watch.EventBatch.SharedPin;
+import io.balsa.server.service.watch.WatchStream.WatchOptions.Filter;
 
 import org.junit.jupiter.api.Test;
 

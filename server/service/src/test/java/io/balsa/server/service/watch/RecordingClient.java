@@ -1,7 +1,8 @@
 package io.balsa.server.service.watch;
 
-import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.watch.WatchStream.WatchClient;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -8,6 +8,10 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.runtime.IdleLane;
+import io.balsa.server.service.watch.EventBatch.DiskReads;
+import io.balsa.server.service.watch.WatchHub.WatchLimits;
+import io.balsa.server.service.watch.WatchStream.WatchClient;
+import io.balsa.server.service.watch.WatchStream.WatchOptions;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.runtime.IdleLane;
-import io.balsa.server.service.watch.WatchOptions.Filter;
+import io.balsa.server.service.watch.EventBatch.DiskReads;
+import io.balsa.server.service.watch.WatchHub.WatchLimits;
+import io.balsa.server.service.watch.WatchStream.WatchClient;
+import io.balsa.server.service.watch.WatchStream.WatchOptions;
+import io.balsa.server.service.watch.WatchStream.WatchOptions.Filter;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

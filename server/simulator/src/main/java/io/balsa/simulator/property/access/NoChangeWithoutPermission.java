@@ -2,11 +2,11 @@ package io.balsa.simulator.property.access;
 
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.command.Command;
-import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.property.Property;

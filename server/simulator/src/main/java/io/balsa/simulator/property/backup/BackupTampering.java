@@ -6,7 +6,7 @@ import io.balsa.kv.store.files.ChangeRecords;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.ValueAddress;
-import io.balsa.server.service.backup.archive.Decoded;
+import io.balsa.server.service.backup.archive.Archive.Decoded;
 import io.balsa.server.service.backup.archive.ObjectName;
 import io.balsa.server.service.backup.archive.Timeline;
 import io.balsa.server.service.backup.format.BackupState;

@@ -1,7 +1,7 @@
 package io.balsa.simulator.property.backup;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.StoreContent;
+import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.simulator.cluster.Ledger;

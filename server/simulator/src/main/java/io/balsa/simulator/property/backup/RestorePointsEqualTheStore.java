@@ -5,14 +5,14 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.lease.Lease;
-import io.balsa.server.service.backup.BackupStatus;
+import io.balsa.server.service.backup.ContinuousBackup.BackupStatus;
 import io.balsa.server.service.backup.archive.BackupReader;
+import io.balsa.server.service.backup.archive.BackupReader.RestoreTarget;
 import io.balsa.server.service.backup.archive.BackupReader.Span;
 import io.balsa.server.service.backup.archive.Branch;
 import io.balsa.server.service.backup.archive.RestorePoint;
-import io.balsa.server.service.backup.archive.RestoreTarget;
 import io.balsa.server.service.backup.archive.Timeline;
-import io.balsa.server.service.backup.snapshot.Progress;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.property.Property;
 import io.balsa.simulator.world.Choice;

@@ -3,9 +3,9 @@ package io.balsa.simulator.property.backup;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.kv.store.StoreContent;
+import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.raft.model.MemberId;
-import io.balsa.server.service.backup.snapshot.Progress;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.server.startup.StartException;
 import io.balsa.simulator.cluster.Hardware;

@@ -3,7 +3,7 @@ package io.balsa.simulator.property.backup;
 import com.google.protobuf.ByteString;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.StoreContent;
+import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.raft.testkit.checker.Violation;

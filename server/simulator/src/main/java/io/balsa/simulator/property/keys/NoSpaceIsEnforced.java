@@ -1,9 +1,9 @@
 package io.balsa.simulator.property.keys;
 
 import io.balsa.kv.store.command.Command;
-import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.Quota;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.raft.model.MemberId;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.property.Property;

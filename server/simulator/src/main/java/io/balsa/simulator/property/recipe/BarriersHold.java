@@ -1,6 +1,6 @@
 package io.balsa.simulator.property.recipe;
 
-import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.property.Property;
 import io.balsa.simulator.world.World;

@@ -5,7 +5,7 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.ValueUnavailableException;
-import io.balsa.kv.store.mvcc.CompactedRevisionException;
+import io.balsa.kv.store.mvcc.KeyChangeLog.CompactedRevisionException;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.cluster.SimulatedCluster;
 

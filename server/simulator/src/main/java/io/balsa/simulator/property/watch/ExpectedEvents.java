@@ -3,8 +3,8 @@ package io.balsa.simulator.property.watch;
 import com.google.protobuf.ByteString;
 
 import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.wire.etcd.Event;
 import io.balsa.wire.etcd.Event.EventType;

@@ -7,7 +7,7 @@ import io.balsa.client.Condition;
 import io.balsa.client.KvResponse;
 import io.balsa.client.Operation;
 import io.balsa.client.Transaction;
-import io.balsa.kv.store.model.SessionLimits;
+import io.balsa.kv.store.model.SessionSerial.SessionLimits;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.property.keys.ExactlyOnce;
 import io.balsa.simulator.workload.Workload;

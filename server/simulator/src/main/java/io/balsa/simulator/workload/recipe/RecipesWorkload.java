@@ -1,7 +1,7 @@
 package io.balsa.simulator.workload.recipe;
 
 import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.simulator.property.recipe.RecipeKind;
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;

@@ -2,7 +2,8 @@ package io.balsa.kv.store.auth;
 
 import static java.util.Collections.unmodifiableSortedMap;
 
-import io.balsa.kv.store.auth.Permission.Access;
+import io.balsa.kv.store.auth.Role.Permission;
+import io.balsa.kv.store.auth.Role.Permission.Access;
 import io.balsa.kv.store.index.KeySet;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
@@ -192,4 +193,9 @@ public final class AuthState {
                         .map(Permission::keys)
                         .toList());
     }
+
+    /// When a token expires.
+    ///
+    /// @param token identifies the token, but is not enough to use it
+    public record TokenExpiry(long token, long epochMillis) {}
 }

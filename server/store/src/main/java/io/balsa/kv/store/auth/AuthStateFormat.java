@@ -2,7 +2,9 @@ package io.balsa.kv.store.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.kv.store.auth.Permission.Access;
+import io.balsa.kv.store.auth.AuthState.TokenExpiry;
+import io.balsa.kv.store.auth.Role.Permission;
+import io.balsa.kv.store.auth.Role.Permission.Access;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 

@@ -33,4 +33,22 @@ public record Role(String name, List<Permission> permissions) {
         return new Role(
                 name, permissions.stream().filter(each -> !each.keys().equals(keys)).toList());
     }
+
+    /// A role's access to a key range.
+    public record Permission(Access access, KeyRange keys) {
+        /// The access types. A type's index in this list is its number, here and in etcd's API.
+        public static final List<Access> KINDS =
+                List.of(Access.READ, Access.WRITE, Access.READ_WRITE);
+
+        /// The type of access.
+        public enum Access {
+            READ,
+            WRITE,
+            READ_WRITE;
+
+            boolean allows(Access wanted) {
+                return this == wanted || this == READ_WRITE;
+            }
+        }
+    }
 }

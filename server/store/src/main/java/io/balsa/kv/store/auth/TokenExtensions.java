@@ -2,6 +2,8 @@ package io.balsa.kv.store.auth;
 
 import static java.util.Comparator.comparingLong;
 
+import io.balsa.kv.store.auth.AuthState.TokenExpiry;
+
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;

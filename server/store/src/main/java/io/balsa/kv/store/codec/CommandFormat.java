@@ -1,5 +1,7 @@
 package io.balsa.kv.store.codec;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.Command.BumpRevision;
@@ -21,12 +23,14 @@ import io.balsa.kv.store.command.Command.Replay;
 import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.command.Command.SetPeerUrls;
 import io.balsa.kv.store.command.Command.SetQuota;
+import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.Compare.Attribute;
 import io.balsa.kv.store.model.Compare.OfNumber;
 import io.balsa.kv.store.model.Compare.OfValue;
 import io.balsa.kv.store.model.Compare.Relation;
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.DeleteRange;
 import io.balsa.kv.store.model.Operation.Put;
@@ -37,7 +41,6 @@ import io.balsa.kv.store.model.RangeQuery.Order;
 import io.balsa.kv.store.model.RangeQuery.Projection;
 import io.balsa.kv.store.model.RangeQuery.SortBy;
 import io.balsa.kv.store.model.SessionSerial;
-import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.model.MemberId;
 
 import org.jspecify.annotations.Nullable;
@@ -485,6 +488,83 @@ public final class CommandFormat {
                 writer.octet(VALUE_TARGET | RELATIONS.indexOf(relation) << 4);
                 keys(writer, keys);
                 writer.bytes(operand);
+            }
+        }
+    }
+
+    /// A command's trace and parent span, as in [W3C Trace
+    /// Context](https://www.w3.org/TR/trace-context/). It does not affect the command.
+    ///
+    /// @param traceHigh the first 8 bytes of the trace id
+    /// @param traceLow the last 8 bytes
+    /// @param span the id of the parent span
+    public record TraceContext(long traceHigh, long traceLow, long span) {}
+
+    /// A sink for the fields of a command, so that one definition of the format serves for both
+    /// sizing and writing.
+    sealed interface CommandWriter {
+        void octet(int value);
+
+        void number(long value);
+
+        void bytes(Bytes value);
+
+        default void text(String value) {
+            bytes(Bytes.owning(value.getBytes(UTF_8)));
+        }
+
+        /// Encodes small positive and negative numbers as small unsigned numbers.
+        private static long zigzag(long value) {
+            return (value << 1) ^ (value >> 63);
+        }
+
+        /// Counts the bytes.
+        final class Counting implements CommandWriter {
+            private int bytes;
+
+            int bytes() {
+                return bytes;
+            }
+
+            @Override
+            public void octet(int value) {
+                bytes++;
+            }
+
+            @Override
+            public void number(long value) {
+                var bits = Long.SIZE - Long.numberOfLeadingZeros(zigzag(value) | 1);
+                bytes += (bits + 6) / 7;
+            }
+
+            @Override
+            public void bytes(Bytes value) {
+                number(value.size());
+                bytes = Math.addExact(bytes, value.size());
+            }
+        }
+
+        /// Writes the bytes.
+        record Writing(ByteBuffer target) implements CommandWriter {
+            @Override
+            public void octet(int value) {
+                target.put((byte) value);
+            }
+
+            @Override
+            public void number(long value) {
+                var rest = zigzag(value);
+                while ((rest & ~0x7fL) != 0) {
+                    octet(((int) rest & 0x7f) | 0x80);
+                    rest >>>= 7;
+                }
+                octet((int) rest);
+            }
+
+            @Override
+            public void bytes(Bytes value) {
+                number(value.size());
+                value.writeTo(target);
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.balsa.kv.store.codec;
 
+import io.balsa.kv.store.auth.AuthState.TokenExpiry;
 import io.balsa.kv.store.auth.Principal;
-import io.balsa.kv.store.auth.TokenExpiry;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.Command.BumpRevision;
 import io.balsa.kv.store.command.Command.ChangeAuth;
@@ -30,6 +30,7 @@ import io.balsa.kv.store.model.Compare.OfNumber;
 import io.balsa.kv.store.model.Compare.OfValue;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.DeleteRange;
 import io.balsa.kv.store.model.Operation.Put;
@@ -42,7 +43,6 @@ import io.balsa.kv.store.model.RangeQuery.Sort;
 import io.balsa.kv.store.model.RangeQuery.Span;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.ValueAddress;
-import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.model.MemberId;
 
 import java.nio.ByteBuffer;
@@ -399,5 +399,21 @@ public final class CommandReader {
 
     static MalformedCommandException malformed() {
         return new MalformedCommandException(Problem.MALFORMED_COMMAND);
+    }
+
+    /// The bytes are not a command that this version can decode.
+    public static final class MalformedCommandException extends Exception {
+        private static final long serialVersionUID = 1;
+
+        private final Problem problem;
+
+        MalformedCommandException(Problem problem) {
+            super(problem.message(), null, false, false);
+            this.problem = problem;
+        }
+
+        public Problem problem() {
+            return problem;
+        }
     }
 }

@@ -1,15 +1,15 @@
 package io.balsa.kv.store.command;
 
 import io.balsa.kv.store.auth.AuthChange;
+import io.balsa.kv.store.auth.AuthState.TokenExpiry;
 import io.balsa.kv.store.auth.Principal;
-import io.balsa.kv.store.auth.TokenExpiry;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.ValueAddress;
-import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.model.MemberId;
 
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.balsa.kv.store.files;
 
-import io.balsa.kv.store.model.KeyChange;
-import io.balsa.kv.store.model.PagedChanges;
 import io.balsa.kv.store.model.RevisionChanges;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
+import io.balsa.kv.store.model.RevisionChanges.PagedChanges;
 import io.balsa.kv.store.model.ValueAddress;
-import io.balsa.kv.store.model.ValueSource;
+import io.balsa.kv.store.model.ValueLoading.ValueSource;
 import io.balsa.kv.store.model.ValueUnavailableException;
 
 import java.io.IOException;

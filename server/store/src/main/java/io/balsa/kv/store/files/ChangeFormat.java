@@ -4,7 +4,7 @@ import static io.balsa.kv.store.model.VersionFormat.putNumber;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.kv.store.model.StateHash;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.VersionFormat;

@@ -5,10 +5,10 @@ import static io.balsa.kv.store.model.VersionFormat.readCount;
 import static io.balsa.kv.store.model.VersionFormat.readNumber;
 
 import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.kv.store.model.ValueAddress;
-import io.balsa.kv.store.model.ValueSource;
+import io.balsa.kv.store.model.ValueLoading.ValueSource;
 import io.balsa.kv.store.model.VersionFormat;
 
 import java.io.IOException;

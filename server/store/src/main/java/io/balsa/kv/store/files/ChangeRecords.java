@@ -1,7 +1,7 @@
 package io.balsa.kv.store.files;
 
-import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

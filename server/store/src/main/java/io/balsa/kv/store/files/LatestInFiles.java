@@ -3,7 +3,7 @@ package io.balsa.kv.store.files;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.ValueAddress;
-import io.balsa.kv.store.model.ValueSource;
+import io.balsa.kv.store.model.ValueLoading.ValueSource;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.DiskFile;

@@ -2,7 +2,7 @@ package io.balsa.kv.store.files;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.DiskFile;

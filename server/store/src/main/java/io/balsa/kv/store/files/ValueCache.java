@@ -1,9 +1,9 @@
 package io.balsa.kv.store.files;
 
 import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.kv.store.model.ValueSource;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
+import io.balsa.kv.store.model.ValueLoading.ValueSource;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,6 +6,8 @@ import io.balsa.kv.store.model.KeyValue;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.function.Consumer;
+
 /// Read access to key-values in key order.
 public interface OrderedKeyValues {
     @Nullable KeyValue get(Bytes key);
@@ -25,5 +27,16 @@ public interface OrderedKeyValues {
     interface Visitor {
         /// Returns true to continue.
         boolean visit(KeyValue keyValue);
+    }
+
+    /// The latest key-values at some point in time. Together with the history, they yield earlier
+    /// revisions.
+    interface LatestKeyValues extends OrderedKeyValues {
+        /// The number of keys in a range last modified at or before `revision`. Cheap if few were
+        /// modified later.
+        long countUntil(long revision, KeyRange keys);
+
+        /// Passes the key-values that were modified after `revision` to `consumer`, in key order.
+        void forEachChangedSince(long revision, Consumer<KeyValue> consumer);
     }
 }

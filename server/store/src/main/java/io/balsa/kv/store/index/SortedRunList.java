@@ -1,5 +1,6 @@
 package io.balsa.kv.store.index;
 
+import io.balsa.kv.store.index.OrderedKeyValues.LatestKeyValues;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;

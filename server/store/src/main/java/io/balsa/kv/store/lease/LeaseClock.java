@@ -2,6 +2,7 @@ package io.balsa.kv.store.lease;
 
 import io.balsa.kv.store.command.Command.CheckpointLeases;
 import io.balsa.kv.store.command.Command.Remaining;
+import io.balsa.kv.store.lease.LeaseTable.LeaseListener;
 
 import org.jspecify.annotations.Nullable;
 

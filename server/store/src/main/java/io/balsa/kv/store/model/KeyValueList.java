@@ -2,6 +2,8 @@ package io.balsa.kv.store.model;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.kv.store.model.ValueLoading.ValueSource;
+
 import java.nio.ByteBuffer;
 import java.util.AbstractList;
 import java.util.ArrayList;

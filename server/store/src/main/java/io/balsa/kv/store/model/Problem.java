@@ -13,7 +13,7 @@ public enum Problem {
     REQUEST_TOO_LARGE(Reason.TOO_LARGE, "request is too large"),
     /// More than [KvLimits#operationsMax].
     TOO_MANY_OPERATIONS(Reason.INVALID, "too many operations in txn request"),
-    /// More than [WorkLimits#transactionKeysMax].
+    /// More than [KvLimits.WorkLimits#transactionKeysMax].
     TOO_MANY_KEYS(
             Reason.INVALID,
             "transaction visits too many keys: use smaller ranges, or read"
@@ -112,5 +112,35 @@ public enum Problem {
     /// Null unless the reason is [Reason#STORE_FULL].
     public @Nullable NoSpaceCause noSpaceCause() {
         return noSpaceCause;
+    }
+
+    /// Why a store rejects puts. Each is reported to clients as a [Problem].
+    public enum NoSpaceCause {
+        STORE(
+                "data and history have reached limits.store_bytes_max",
+                "Compact the history, delete keys and then compact, or raise the limit"),
+        INDEX(
+                "the index has reached limits.index_bytes_max",
+                "Compact the history, delete keys, or give all members a larger heap"),
+        DISK("a member's disk is nearly full", "Compact the history, or free disk space"),
+        ALARM("the NOSPACE alarm was raised manually", "Clear it with 'etcdctl alarm disarm'");
+
+        private final String description;
+        private final String remedy;
+
+        NoSpaceCause(String description, String remedy) {
+            this.description = description;
+            this.remedy = remedy;
+        }
+
+        /// A clause in lower case.
+        public String description() {
+            return description;
+        }
+
+        /// A sentence without its period.
+        public String remedy() {
+            return remedy;
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.balsa.kv.store.model;
 
 import io.balsa.kv.store.model.KeyValue.StoredValue;
+import io.balsa.kv.store.model.ValueLoading.ValueSource;
 
 import java.nio.ByteBuffer;
 

@@ -1,7 +1,7 @@
 package io.balsa.kv.store.mvcc;
 
-import io.balsa.kv.store.index.LatestKeyValues;
 import io.balsa.kv.store.index.OrderedKeyValues;
+import io.balsa.kv.store.index.OrderedKeyValues.LatestKeyValues;
 import io.balsa.kv.store.index.OrderedKeyValues.Visitor;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;

@@ -5,12 +5,13 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.StoreCounters;
 import io.balsa.kv.store.model.StoreCounters.Counter;
-import io.balsa.kv.store.model.ValueSource;
+import io.balsa.kv.store.model.ValueLoading.ValueSource;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -307,6 +308,27 @@ public final class History {
                 index = indexOfChunk(key, end);
                 slot = chunks.get(index).slot(key, end);
             }
+        }
+    }
+
+    /// A version of a key, and how long it was current.
+    ///
+    /// @param end the revision that overwrote or deleted it; [#NO_END] for the latest version
+    public record KeyVersion(KeyValue keyValue, long end) {
+        public static final long NO_END = Long.MAX_VALUE;
+
+        /// By key, then by revision.
+        public static final Comparator<KeyVersion> ORDER =
+                Comparator.comparing((KeyVersion version) -> version.keyValue.key())
+                        .thenComparingLong(version -> version.keyValue.modRevision());
+
+        public boolean isLatest() {
+            return end == NO_END;
+        }
+
+        /// The last revision that changed it, by writing or by ending it.
+        public long changedAt() {
+            return isLatest() ? keyValue.modRevision() : end;
         }
     }
 }

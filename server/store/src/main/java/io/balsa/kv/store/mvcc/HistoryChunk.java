@@ -2,7 +2,7 @@ package io.balsa.kv.store.mvcc;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.kv.store.model.ValueSource;
+import io.balsa.kv.store.model.ValueLoading.ValueSource;
 import io.balsa.kv.store.model.VersionFormat;
 
 import java.nio.ByteBuffer;

@@ -5,6 +5,7 @@ import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.ValueUnavailableException;
+import io.balsa.kv.store.mvcc.MvccStore.PendingRevision;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
 
 import org.jspecify.annotations.Nullable;
@@ -221,5 +222,27 @@ public final class KeyChangeLog {
         firstRecent = restored.last() + 1;
         lastRevision = restored.last();
         listener.run();
+    }
+
+    /// The requested revision has been compacted, so its changes are no longer available.
+    public static final class CompactedRevisionException extends Exception {
+        private static final long serialVersionUID = 1;
+
+        private final long compactedRevision;
+
+        CompactedRevisionException(long compactedRevision) {
+            super(
+                    "revision has been compacted: the oldest available revision is "
+                            + compactedRevision,
+                    null,
+                    false,
+                    false);
+            this.compactedRevision = compactedRevision;
+        }
+
+        /// The oldest revision whose changes are available.
+        public long compactedRevision() {
+            return compactedRevision;
+        }
     }
 }

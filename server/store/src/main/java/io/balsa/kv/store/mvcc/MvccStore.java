@@ -14,16 +14,20 @@ import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.LostChanges;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.kv.store.model.StoreCounters;
 import io.balsa.kv.store.model.ValueAddress;
-import io.balsa.kv.store.model.ValueSource;
+import io.balsa.kv.store.model.ValueLoading.ValueSource;
+import io.balsa.kv.store.mvcc.History.KeyVersion;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.RandomAccess;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -523,6 +527,49 @@ public final class MvccStore implements LeaseCommands.Keys {
         if (keptView != null) {
             keptView.set(freeze());
             keptView = null;
+        }
+    }
+
+    /// The changes of a revision until it is committed. A deletion takes no object, because one
+    /// entry may delete all keys.
+    static final class PendingRevision extends AbstractList<KeyChange> implements RandomAccess {
+        /// Null for a deletion.
+        private final List<@Nullable KeyValue> written = new ArrayList<>(1);
+
+        private final List<@Nullable KeyValue> previous = new ArrayList<>(1);
+        private long revision;
+        private long keyBytes;
+
+        void add(KeyValue keyValue, @Nullable KeyValue old) {
+            written.add(keyValue.version() == 0 ? null : keyValue);
+            previous.add(old);
+            revision = keyValue.modRevision();
+            keyBytes += keyValue.key().size();
+        }
+
+        Bytes firstKey() {
+            return stream().map(KeyChange::key).min(Bytes::compareTo).orElseThrow();
+        }
+
+        Bytes lastKey() {
+            return stream().map(KeyChange::key).max(Bytes::compareTo).orElseThrow();
+        }
+
+        long keyBytes() {
+            return keyBytes;
+        }
+
+        @Override
+        public KeyChange get(int index) {
+            var put = written.get(index);
+            var old = previous.get(index);
+            return new KeyChange(
+                    put != null ? put : KeyValue.deleted(requireNonNull(old).key(), revision), old);
+        }
+
+        @Override
+        public int size() {
+            return written.size();
         }
     }
 }

@@ -1,11 +1,12 @@
 package io.balsa.kv.store.mvcc;
 
-import io.balsa.kv.store.index.LatestKeyValues;
 import io.balsa.kv.store.index.OrderedKeyValues;
+import io.balsa.kv.store.index.OrderedKeyValues.LatestKeyValues;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.mvcc.History.KeyVersion;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.balsa.kv.store.mvcc;
 
+import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.Problem;
-import io.balsa.kv.store.model.WorkLimits;
 
 import org.jspecify.annotations.Nullable;
 

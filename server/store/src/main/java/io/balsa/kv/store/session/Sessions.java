@@ -5,12 +5,12 @@ import io.balsa.kv.store.command.CommandRules;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Outcome;
 import io.balsa.kv.store.model.Problem;
-import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.model.SessionSerial;
+import io.balsa.kv.store.model.SessionSerial.SessionLimits;
 import io.balsa.kv.store.model.StateHash;
 import io.balsa.kv.store.mvcc.StateChecksum;
-import io.balsa.raft.node.session.SessionState;
 import io.balsa.raft.node.session.SessionTable;
+import io.balsa.raft.node.session.SessionTable.SessionState;
 
 import org.jspecify.annotations.Nullable;
 

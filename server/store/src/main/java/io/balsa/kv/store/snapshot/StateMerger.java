@@ -1,7 +1,7 @@
 package io.balsa.kv.store.snapshot;
 
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.kv.store.mvcc.KeyVersion;
+import io.balsa.kv.store.mvcc.History.KeyVersion;
 import io.balsa.raft.Incremental;
 
 import java.io.IOException;

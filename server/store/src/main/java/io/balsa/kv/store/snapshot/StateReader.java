@@ -10,14 +10,14 @@ import io.balsa.kv.store.model.Outcome;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.ValueAddress;
-import io.balsa.kv.store.model.ValueSource;
+import io.balsa.kv.store.model.ValueLoading.ValueSource;
 import io.balsa.kv.store.model.VersionFormat;
+import io.balsa.kv.store.mvcc.History.KeyVersion;
 import io.balsa.kv.store.mvcc.HistorySize;
-import io.balsa.kv.store.mvcc.KeyVersion;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.session.SessionState;
 import io.balsa.raft.node.session.SessionTable;
+import io.balsa.raft.node.session.SessionTable.SessionState;
 
 import org.jspecify.annotations.Nullable;
 

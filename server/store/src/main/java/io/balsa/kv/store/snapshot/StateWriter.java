@@ -6,10 +6,10 @@ import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.kv.store.model.Outcome;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.VersionFormat;
-import io.balsa.kv.store.mvcc.KeyVersion;
+import io.balsa.kv.store.mvcc.History.KeyVersion;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.session.SessionState;
 import io.balsa.raft.node.session.SessionTable;
+import io.balsa.raft.node.session.SessionTable.SessionState;
 
 import org.jspecify.annotations.Nullable;
 

@@ -10,6 +10,7 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.Txn;
 import io.balsa.kv.store.mvcc.WorkBudget;
+import io.balsa.kv.store.txn.RangeExecution.NeededValues;
 
 import java.util.ArrayList;
 import java.util.List;

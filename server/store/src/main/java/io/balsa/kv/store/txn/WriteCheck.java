@@ -1,6 +1,7 @@
 package io.balsa.kv.store.txn;
 
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.DeleteRange;
 import io.balsa.kv.store.model.Operation.Put;
@@ -9,10 +10,10 @@ import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.RangeQuery.Projection;
 import io.balsa.kv.store.model.ValueUnavailableException;
-import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.kv.store.mvcc.HistoricalKeyValues;
 import io.balsa.kv.store.mvcc.ReadView;
 import io.balsa.kv.store.mvcc.WorkBudget;
+import io.balsa.kv.store.txn.RangeExecution.NeededValues;
 
 import org.jspecify.annotations.Nullable;
 

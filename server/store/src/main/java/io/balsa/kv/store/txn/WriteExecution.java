@@ -2,6 +2,7 @@ package io.balsa.kv.store.txn;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.DeleteResult;
 import io.balsa.kv.store.model.KvResult.PutResult;
@@ -16,7 +17,6 @@ import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.StoreCounters.Counter;
 import io.balsa.kv.store.model.ValueUnavailableException;
-import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.kv.store.mvcc.MvccStore;
 import io.balsa.kv.store.mvcc.WorkBudget;
 import io.balsa.raft.node.machine.Machine.UnavailableException;

@@ -2,6 +2,8 @@ package io.balsa.kv.store.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.kv.store.auth.AuthState.TokenExpiry;
+
 import org.junit.jupiter.api.Test;
 
 import java.util.List;

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.store.RandomCommands;
-import io.balsa.kv.store.auth.TokenExpiry;
+import io.balsa.kv.store.auth.AuthState.TokenExpiry;
+import io.balsa.kv.store.codec.CommandReader.MalformedCommandException;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.Command.CheckpointLeases;
 import io.balsa.kv.store.command.Command.GrantLease;
@@ -17,6 +18,7 @@ import io.balsa.kv.store.model.Compare.Attribute;
 import io.balsa.kv.store.model.Compare.OfNumber;
 import io.balsa.kv.store.model.Compare.Relation;
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.DeleteRange;
 import io.balsa.kv.store.model.Operation.Put;
@@ -30,7 +32,6 @@ import io.balsa.kv.store.model.RangeQuery.RevisionFilter;
 import io.balsa.kv.store.model.RangeQuery.SortBy;
 import io.balsa.kv.store.model.RangeQuery.Span;
 import io.balsa.kv.store.model.SessionSerial;
-import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.model.MemberId;
 
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.store.LoggedStore;
 import io.balsa.kv.store.RandomCommands;
+import io.balsa.kv.store.codec.CommandFormat.TraceContext;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.Operation;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KeyValue.StoredValue;
 import io.balsa.kv.store.model.LostChanges;
+import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 

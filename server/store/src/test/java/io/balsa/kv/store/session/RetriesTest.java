@@ -7,6 +7,7 @@ import io.balsa.kv.store.RandomCommands;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.KvResult.TxnResult;
@@ -18,7 +19,6 @@ import io.balsa.kv.store.model.Operation.Txn;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.SessionSerial;
-import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.model.EntryId;
 
 import org.junit.jupiter.api.Test;

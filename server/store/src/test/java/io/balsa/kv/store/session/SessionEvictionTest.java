@@ -12,15 +12,15 @@ import io.balsa.kv.store.command.Command.Execute;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.PutResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.Put;
 import io.balsa.kv.store.model.Problem;
-import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.model.SessionSerial;
-import io.balsa.kv.store.model.WorkLimits;
+import io.balsa.kv.store.model.SessionSerial.SessionLimits;
 
 import org.junit.jupiter.api.Test;
 

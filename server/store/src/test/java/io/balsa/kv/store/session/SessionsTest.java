@@ -8,8 +8,8 @@ import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.Operation.Put;
 import io.balsa.kv.store.model.Problem;
-import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.model.SessionSerial;
+import io.balsa.kv.store.model.SessionSerial.SessionLimits;
 
 import org.junit.jupiter.api.Test;
 

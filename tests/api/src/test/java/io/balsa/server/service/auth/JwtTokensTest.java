@@ -13,6 +13,7 @@ import io.balsa.server.VirtualMembers;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.Overrides;
+import io.balsa.server.service.auth.JwtTokens.ForgeryBudget;
 import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.junit.jupiter.api.Test;

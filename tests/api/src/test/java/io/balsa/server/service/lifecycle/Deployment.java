@@ -8,7 +8,7 @@ import com.google.protobuf.ByteString;
 
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.VirtualMembers;
-import io.balsa.server.service.backup.snapshot.Progress;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;

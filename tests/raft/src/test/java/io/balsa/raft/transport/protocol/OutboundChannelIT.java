@@ -8,9 +8,10 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 
-import io.balsa.raft.transport.TransportLimits;
-import io.balsa.raft.transport.TransportTiming;
+import io.balsa.raft.transport.TransportOptions.TransportLimits;
+import io.balsa.raft.transport.TransportOptions.TransportTiming;
 import io.balsa.raft.transport.message.Frames;
+import io.balsa.raft.transport.protocol.SocketSettings.SocketEventLoop;
 import io.balsa.raft.transport.v1.Wire.Frame;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.DefaultPromise;

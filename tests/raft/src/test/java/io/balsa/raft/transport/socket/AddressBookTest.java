@@ -7,6 +7,7 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.raft.transport.socket.AddressBook.Advertised;
+import io.balsa.raft.transport.socket.AddressBook.PossibleAddresses;
 
 import org.junit.jupiter.api.Test;
 import org.slf4j.helpers.NOPLogger;

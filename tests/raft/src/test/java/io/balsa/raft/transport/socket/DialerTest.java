@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.protocol.SocketFamily;
+import io.balsa.raft.transport.socket.AddressBook.PossibleAddresses;
 
 import org.junit.jupiter.api.Test;
 

@@ -7,13 +7,13 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.raft.transport.SharedSecret;
-import io.balsa.raft.transport.TransportLimits;
-import io.balsa.raft.transport.TransportTiming;
-import io.balsa.raft.transport.protocol.PeerTls;
+import io.balsa.raft.transport.TransportOptions.TransportLimits;
+import io.balsa.raft.transport.TransportOptions.TransportTiming;
 import io.balsa.raft.transport.protocol.ScratchBuffer;
-import io.balsa.raft.transport.protocol.SocketEventLoop;
 import io.balsa.raft.transport.protocol.SocketFamily;
 import io.balsa.raft.transport.protocol.SocketSettings;
+import io.balsa.raft.transport.protocol.SocketSettings.PeerTls;
+import io.balsa.raft.transport.protocol.SocketSettings.SocketEventLoop;
 import io.balsa.raft.transport.tcp.TcpProtocol;
 import io.balsa.tls.TlsPolicy.Verification;
 

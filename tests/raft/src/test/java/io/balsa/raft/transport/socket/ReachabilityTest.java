@@ -9,13 +9,14 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.network.Mailbox;
 import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.RateLimitedLog;
-import io.balsa.raft.transport.TransportLimits;
-import io.balsa.raft.transport.TransportTiming;
+import io.balsa.raft.transport.TransportOptions.TransportLimits;
+import io.balsa.raft.transport.TransportOptions.TransportTiming;
 import io.balsa.raft.transport.protocol.Disconnect;
-import io.balsa.raft.transport.protocol.SocketEventLoop;
 import io.balsa.raft.transport.protocol.SocketFamily;
 import io.balsa.raft.transport.protocol.SocketSettings;
+import io.balsa.raft.transport.protocol.SocketSettings.SocketEventLoop;
 import io.balsa.raft.transport.protocol.TrafficKind;
+import io.balsa.raft.transport.socket.AddressBook.PossibleAddresses;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

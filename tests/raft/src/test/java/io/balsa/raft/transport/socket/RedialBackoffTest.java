@@ -2,7 +2,8 @@ package io.balsa.raft.transport.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.transport.TransportTiming;
+import io.balsa.raft.transport.TransportOptions.TransportTiming;
+import io.balsa.raft.transport.socket.TrafficSender.RedialBackoff;
 
 import org.junit.jupiter.api.Test;
 

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.testkit.contract.ExampleMessages;
-import io.balsa.raft.transport.TransportLimits;
+import io.balsa.raft.transport.TransportOptions.TransportLimits;
 import io.balsa.raft.transport.message.OutboundMessage;
-import io.balsa.raft.transport.socket.SendQueue.Verdict;
+import io.balsa.raft.transport.socket.TrafficSender.SendQueue;
+import io.balsa.raft.transport.socket.TrafficSender.SendQueue.Verdict;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

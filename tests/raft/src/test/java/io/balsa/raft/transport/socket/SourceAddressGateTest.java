@@ -2,6 +2,7 @@ package io.balsa.raft.transport.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.transport.socket.ConnectionFilter.SourceAddressGate;
 import io.balsa.raft.transport.socket.SourceAddressCheck.Resolver;
 import io.balsa.tls.Credentials;
 import io.balsa.tls.TlsFiles;

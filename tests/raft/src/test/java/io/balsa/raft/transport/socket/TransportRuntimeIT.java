@@ -6,8 +6,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.ThreadRuntime;
-import io.balsa.raft.transport.protocol.SocketEventLoop;
 import io.balsa.raft.transport.protocol.SocketFamily;
+import io.balsa.raft.transport.protocol.SocketSettings.SocketEventLoop;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

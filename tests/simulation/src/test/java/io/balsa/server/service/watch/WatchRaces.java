@@ -6,6 +6,10 @@ import static io.balsa.verification.race.RaceCheck.inParallel;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.watch.EventBatch.DiskReads;
+import io.balsa.server.service.watch.WatchHub.WatchLimits;
+import io.balsa.server.service.watch.WatchStream.WatchClient;
+import io.balsa.server.service.watch.WatchStream.WatchOptions;
 import io.balsa.verification.race.CheckedLane;
 import io.balsa.verification.race.StoreRaces;
 

@@ -2,24 +2,29 @@ package io.balsa.raft.log.snapshot.file;
 
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.GrowingFile;
 import io.balsa.raft.log.disk.QuarantinedFiles;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
-import io.balsa.raft.log.snapshot.IncomingSnapshot;
-import io.balsa.raft.log.snapshot.SnapshotChain;
-import io.balsa.raft.log.snapshot.SnapshotDraft;
 import io.balsa.raft.log.snapshot.SnapshotFile;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotRules;
 import io.balsa.raft.log.snapshot.SnapshotStore;
+import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
+import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
+import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotDraft;
 import io.balsa.raft.model.EntryId;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 /// A [SnapshotStore] as files on a [Disk]: a base, and one file for each delta. The log may use the
 /// same directory. It needs space for the latest snapshot, one that is being written and one that
@@ -368,6 +373,168 @@ public final class DiskSnapshots implements SnapshotStore {
             if (incoming != null) {
                 incoming.close();
             }
+        }
+    }
+
+    /// A snapshot that is being written to its own file.
+    static final class StoredDraft implements SnapshotDraft {
+        private static final int BUFFER_BYTES = 1 << 16;
+
+        private final DiskSnapshots store;
+        private final SnapshotMetadata metadata;
+        private final long after;
+        private final GrowingFile file;
+        private final SnapshotBlockWriter blocks;
+        private final OutputStream stream = new BufferedOutputStream(new Blocks(), BUFFER_BYTES);
+        private boolean isBroken;
+        private boolean isFinished;
+
+        private StoredDraft(
+                DiskSnapshots store,
+                SnapshotMetadata metadata,
+                long after,
+                GrowingFile file,
+                SnapshotBlockWriter blocks) {
+            this.store = store;
+            this.metadata = metadata;
+            this.after = after;
+            this.file = file;
+            this.blocks = blocks;
+        }
+
+        /// @param after see [SnapshotId]
+        /// @param file an empty file
+        static StoredDraft begin(
+                DiskSnapshots store, SnapshotMetadata metadata, long after, GrowingFile file)
+                throws IOException {
+            var header = SnapshotHeader.ofDraft(metadata, after).encoded();
+            file.append(header.duplicate());
+            var sum = SnapshotHeader.sumOf(header);
+            var blocks = new SnapshotBlockWriter(file, sum, 0, new CRC32C());
+            return new StoredDraft(store, metadata, after, file, blocks);
+        }
+
+        SnapshotMetadata metadata() {
+            return metadata;
+        }
+
+        @Override
+        public OutputStream stream() {
+            return stream;
+        }
+
+        @Override
+        public SnapshotId finish() throws IOException {
+            stream.flush();
+            checkUsable();
+            isBroken = true; // Unless all of this succeeds.
+            var end = blocks.finish();
+            file.close();
+            var id = new SnapshotId(after, metadata.last(), end.bytes(), end.checksum());
+            store.publish(this, id);
+            isFinished = true;
+            return id;
+        }
+
+        private void checkUsable() throws IOException {
+            if (isBroken || isFinished) {
+                throw new IOException(
+                        "the draft of the snapshot of %s has already finished or failed"
+                                .formatted(metadata.last()));
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            file.close();
+            if (!isFinished) {
+                store.abandon(this);
+            }
+        }
+
+        /// Takes what the stream has buffered.
+        private final class Blocks extends OutputStream {
+            @Override
+            public void write(int value) throws IOException {
+                write(new byte[] {(byte) value}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                checkUsable();
+                try {
+                    blocks.write(ByteBuffer.wrap(bytes, offset, length));
+                } catch (IOException failure) {
+                    isBroken = true;
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    /// Finished files on a [Disk], open for reading as one content: a base and the deltas after it,
+    /// or deltas alone.
+    static final class StoredSnapshot implements SnapshotFile {
+        private final List<SnapshotPart> parts;
+        private final SnapshotId id;
+
+        private StoredSnapshot(List<SnapshotPart> parts) {
+            this.parts = parts;
+            this.id =
+                    parts.stream()
+                            .map(SnapshotPart::id)
+                            .reduce(SnapshotId::followedBy)
+                            .orElseThrow();
+        }
+
+        /// @throws CorruptSnapshotException when a header or footer is corrupt
+        static StoredSnapshot open(Disk disk, List<String> names) throws IOException {
+            var parts = new ArrayList<SnapshotPart>();
+            try {
+                for (var name : names) {
+                    parts.add(SnapshotPart.open(disk, name));
+                }
+                return new StoredSnapshot(parts);
+            } catch (IOException | RuntimeException failure) {
+                closeAll(parts);
+                throw failure;
+            }
+        }
+
+        @Override
+        public SnapshotMetadata metadata() {
+            return parts.getLast().metadata();
+        }
+
+        @Override
+        public SnapshotId id() {
+            return id;
+        }
+
+        @Override
+        public void read(long position, ByteBuffer target) throws IOException {
+            var next = position;
+            var start = 0L;
+            for (var part : parts) {
+                var end = start + part.id().bytes();
+                if (next < end && target.hasRemaining()) {
+                    var left = target.remaining();
+                    part.read(next - start, target);
+                    next += left - target.remaining();
+                }
+                start = end;
+            }
+        }
+
+        private static void closeAll(List<SnapshotPart> parts) throws IOException {
+            for (var part : parts) {
+                part.close();
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            closeAll(parts);
         }
     }
 }

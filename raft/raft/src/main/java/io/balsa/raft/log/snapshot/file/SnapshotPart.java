@@ -4,6 +4,7 @@ import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.DiskFile;
 import io.balsa.raft.log.snapshot.SnapshotId;
+import io.balsa.raft.log.snapshot.file.SnapshotFormat.SnapshotFooter;
 
 import java.io.FileNotFoundException;
 import java.io.IOException;

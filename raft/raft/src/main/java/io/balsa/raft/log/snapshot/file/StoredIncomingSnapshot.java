@@ -4,10 +4,10 @@ import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.GrowingFile;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
-import io.balsa.raft.log.snapshot.IncomingSnapshot;
-import io.balsa.raft.log.snapshot.SnapshotGapException;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotRules;
+import io.balsa.raft.log.snapshot.SnapshotRules.SnapshotGapException;
+import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
 import io.balsa.raft.spi.DiskFullException;
 
 import java.io.IOException;

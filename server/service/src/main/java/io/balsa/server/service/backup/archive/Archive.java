@@ -2,9 +2,23 @@ package io.balsa.server.service.backup.archive;
 
 import static java.util.stream.Collectors.joining;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+
+import io.balsa.kv.store.auth.AuthState;
+import io.balsa.kv.store.auth.AuthStateFormat;
+import io.balsa.kv.store.files.ChangeRecords;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.server.service.backup.format.Contents;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /// The backups at one URL, with their keys. Thread-safe.
@@ -106,5 +120,82 @@ public record Archive(ObjectStore store, Keyring keys, String wanted) implements
     @Override
     public void close() {
         store.close();
+    }
+
+    /// An object is missing or unreadable, although its store works. Retrying does not help.
+    public static final class DamagedObjectException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private final String name;
+        private boolean needsOtherKey;
+
+        /// @param problem completes the sentence "NAME …"
+        public DamagedObjectException(String name, String problem, @Nullable Throwable cause) {
+            super(name + " " + problem, cause);
+            this.name = name;
+        }
+
+        public static DamagedObjectException missing(String name) {
+            return new DamagedObjectException(name, "is missing", null);
+        }
+
+        /// The object may be intact, but the keys at hand do not fit it.
+        static DamagedObjectException ofKey(String name, String problem) {
+            var failure = new DamagedObjectException(name, problem, null);
+            failure.needsOtherKey = true;
+            return failure;
+        }
+
+        boolean needsOtherKey() {
+            return needsOtherKey;
+        }
+
+        /// The object's name in its store.
+        public String name() {
+            return name;
+        }
+    }
+
+    /// The decrypted contents of an object, and how they are built.
+    ///
+    /// @param auth null if it has none
+    public record Decoded(Contents contents, List<KeyValue> keyValues, @Nullable AuthState auth) {
+        static Decoded of(Contents contents) throws IOException {
+            if (contents.getLeaseIdsCount() != contents.getLeaseTtlsMsCount()) {
+                throw new IOException("a lease has no TTL");
+            }
+            var auth = contents.getAuth();
+            return new Decoded(
+                    contents,
+                    ChangeRecords.read(contents.getRecords().asReadOnlyByteBuffer()),
+                    auth.isEmpty()
+                            ? null
+                            : AuthStateFormat.read(new DataInputStream(auth.newInput())));
+        }
+
+        public static Contents.Builder with(ChangeRecords records) {
+            return Contents.newBuilder()
+                    .setRecords(UnsafeByteOperations.unsafeWrap(records.bytes()));
+        }
+
+        /// Without tokens, and without the key that signs them.
+        public static ByteString encode(AuthState auth) throws IOException {
+            var out = ByteString.newOutput();
+            AuthStateFormat.write(
+                    AuthState.of(
+                            auth.isEnabled(),
+                            auth.revision(),
+                            auth.users().values(),
+                            auth.roles().values()),
+                    new DataOutputStream(out));
+            return out.toByteString();
+        }
+
+        /// The TTLs of its leases in milliseconds, by id.
+        void forEachLease(BiConsumer<Long, Long> action) {
+            for (var i = 0; i < contents.getLeaseIdsCount(); i++) {
+                action.accept(contents.getLeaseIds(i), contents.getLeaseTtlsMs(i));
+            }
+        }
     }
 }

@@ -4,11 +4,12 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
 import io.balsa.kv.store.command.RevisionTimes;
+import io.balsa.server.service.backup.archive.Archive.DamagedObjectException;
 import io.balsa.server.service.backup.archive.RestorePoint.Goal;
 import io.balsa.server.service.backup.archive.RestorePoint.Plan;
 import io.balsa.server.service.backup.archive.Timeline.Kind;
 import io.balsa.server.service.backup.format.Contents;
-import io.balsa.server.service.backup.snapshot.Progress;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 
 import org.jspecify.annotations.Nullable;
 
@@ -380,5 +381,32 @@ public final class BackupReader {
             }
         }
         return null;
+    }
+
+    /// Which state to read from a backup.
+    public sealed interface RestoreTarget {
+        /// The latest state.
+        record Latest() implements RestoreTarget {
+            @Override
+            public String toString() {
+                return "the latest state";
+            }
+        }
+
+        /// The last state that is known to have existed at this time.
+        record Time(Instant time) implements RestoreTarget {
+            @Override
+            public String toString() {
+                return "the state at " + time;
+            }
+        }
+
+        /// The last state with this revision.
+        record Revision(long revision) implements RestoreTarget {
+            @Override
+            public String toString() {
+                return "revision " + revision;
+            }
+        }
     }
 }

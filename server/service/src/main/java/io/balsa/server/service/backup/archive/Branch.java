@@ -3,6 +3,7 @@ package io.balsa.server.service.backup.archive;
 import static java.util.stream.Collectors.toSet;
 
 import io.balsa.server.service.backup.archive.Timeline.Kind;
+import io.balsa.server.service.backup.archive.Timeline.Notice;
 
 import org.jspecify.annotations.Nullable;
 

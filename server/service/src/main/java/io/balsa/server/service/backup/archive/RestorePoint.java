@@ -3,15 +3,17 @@ package io.balsa.server.service.backup.archive;
 import static java.util.Objects.requireNonNullElse;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.StoreContent;
+import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.StateHash;
 import io.balsa.kv.store.model.ValueAddress;
+import io.balsa.server.service.backup.archive.Archive.DamagedObjectException;
+import io.balsa.server.service.backup.archive.Archive.Decoded;
 import io.balsa.server.service.backup.archive.Timeline.Kind;
 import io.balsa.server.service.backup.format.Contents;
-import io.balsa.server.service.backup.snapshot.Progress;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.VersionFormat;
+import io.balsa.server.service.backup.archive.Archive.DamagedObjectException;
 import io.balsa.server.service.backup.format.ValueReference;
 
 import java.nio.ByteBuffer;

@@ -7,12 +7,13 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.google.protobuf.CodedInputStream;
 
-import io.balsa.kv.store.StoreContent;
+import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.raft.log.disk.DiskFile;
+import io.balsa.server.service.backup.snapshot.ChangeRows.RowKey;
 import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.codec.Sha256;
 
@@ -26,6 +27,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.zip.CRC32C;
 
 /// A snapshot written by `etcdctl snapshot save` or `balsa snapshot save`, or the database file of
 /// a stopped etcd member.
@@ -358,5 +360,38 @@ public final class SnapshotFile implements StoreContent, Closeable {
     @Override
     public void close() throws IOException {
         database.close();
+    }
+
+    /// Receives the progress of work on a snapshot. It is called very often, so it must be cheap.
+    @FunctionalInterface
+    public interface Progress {
+        Progress IGNORED = (_, _) -> {};
+
+        /// Reports progress.
+        ///
+        /// @param step the current step, such as `checking`
+        /// @param part the completed fraction of this step, from 0 to 1
+        void report(String step, double part);
+    }
+
+    /// The checksum of etcd's `HashKV`. The same writes produce the same checksum in etcd and
+    /// Balsa.
+    public static final class KvHash {
+        private KvHash() {}
+
+        /// The checksum of the changes up to a revision that can be read.
+        public static int of(StoreContent content, long revision, Progress progress)
+                throws IOException {
+            var checksum = new CRC32C();
+            checksum.update(SnapshotWriter.bytes(SnapshotWriter.CHANGES));
+            ChangeRows.hashed(content, revision)
+                    .forEach(
+                            (key, value) -> {
+                                checksum.update(key);
+                                checksum.update(value);
+                            },
+                            part -> progress.report("hashing", part));
+            return (int) checksum.getValue();
+        }
     }
 }

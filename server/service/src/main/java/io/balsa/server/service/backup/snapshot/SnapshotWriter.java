@@ -5,12 +5,14 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.google.protobuf.CodedOutputStream;
 
-import io.balsa.kv.store.StoreContent;
+import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.model.EntryId;
 import io.balsa.server.service.backup.snapshot.BoltWriter.Bucket;
 import io.balsa.server.service.backup.snapshot.BoltWriter.EntryConsumer;
+import io.balsa.server.service.backup.snapshot.ChangeRows.RowKey;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 import io.balsa.server.service.codec.Sha256;
 
 import java.io.IOException;

@@ -7,8 +7,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.ByteString;
 
 import io.balsa.kv.store.auth.AuthState;
-import io.balsa.kv.store.auth.Permission;
 import io.balsa.kv.store.auth.Role;
+import io.balsa.kv.store.auth.Role.Permission;
 import io.balsa.kv.store.auth.User;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.server.service.backup.snapshot.BoltWriter.EntryConsumer;

@@ -10,7 +10,9 @@ import com.google.protobuf.CodedOutputStream;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.server.service.backup.snapshot.ChangeRows.RowKey;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 import io.balsa.server.service.codec.Sha256;
 import io.balsa.wire.etcd.KeyValue;
 import io.balsa.wire.etcd.Role;
