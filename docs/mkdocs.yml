@@ -87,7 +87,6 @@ nav:
       - docs/internals/lease-reads.md
       - docs/internals/quiescence.md
       - docs/internals/divergence.md
-      - docs/internals/regressions.md
       - docs/internals/performance.md
       - docs/decisions/README.md
   - Javadoc: javadoc/index.html
