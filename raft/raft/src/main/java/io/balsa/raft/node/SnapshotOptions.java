@@ -1,7 +1,6 @@
 package io.balsa.raft.node;
 
 import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
-/// When a member takes snapshots and merges them, and how it sends them.
 import io.balsa.raft.node.metrics.Observer.SnapshotMerge.Trigger;
 import io.balsa.raft.node.runtime.Nanos;
 
@@ -9,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 
+/// When a member takes snapshots and merges them, and how it sends them.
 public record SnapshotOptions(
         SnapshotPolicy policy, MergePolicy merges, SnapshotTransferLimits transfer) {
     public static final SnapshotOptions DEFAULT =
@@ -66,9 +66,9 @@ public record SnapshotOptions(
     }
 
     /// Decides when a member takes a snapshot automatically: as soon as one of these thresholds is
-    /// reached since the last snapshot, provided that anything was applied. [Trigger#snapshot]
-    /// takes one at any time. Full snapshots of a large state are [taken less
-    /// often][#isFullSnapshotDue].
+    /// reached since the last snapshot, provided that anything was applied.
+    /// [io.balsa.raft.Trigger#snapshot] takes one at any time. Full snapshots of a large state are
+    /// [taken less often][#isFullSnapshotDue].
     ///
     /// The entry and byte counts carry over a restart; the period starts again.
     ///
@@ -129,8 +129,8 @@ public record SnapshotOptions(
     ///
     /// The transfer restarts with the latest snapshot in three cases: after `attemptsMax *
     /// chunkTimeoutNanos` without a response, when the log after its snapshot was purged on request
-    /// ([Trigger#purge]), and when a new term begins. Received data is kept if the latest snapshot
-    /// has the same [io.balsa.raft.log.snapshot.SnapshotId].
+    /// ([io.balsa.raft.Trigger#purge]), and when a new term begins. Received data is kept if the
+    /// latest snapshot has the same [io.balsa.raft.log.snapshot.SnapshotId].
     ///
     /// @param chunkBytes the size of the blocks that a receiver requests; the smaller setting of
     ///   the two members counts
