@@ -32,7 +32,7 @@ class SeamsTest {
             Set.of("currentThread", "interrupt", "interrupted", "getName", "getStackTrace");
 
     /// Part of the real disk: zero-fills the next file in the background.
-    private static final String PREALLOCATION = "io.balsa.raft.log.disk.FileDisk.PreallocatedFile";
+    private static final String PREALLOCATION = "io.balsa.raft.log.disk.FileDisk$PreallocatedFile";
 
     @Test
     void onlyRuntimesReadClocksAndStartThreads() {

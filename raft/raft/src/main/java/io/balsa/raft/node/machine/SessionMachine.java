@@ -289,7 +289,7 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
         }
         var in = new DataInputStream(content);
         var evicted = new SessionState.Evicted(in.readLong(), false);
-        var sessions = new ArrayList<SessionState.Frozen<UUID, Result>>();
+        var sessions = new ArrayList<SessionState.Saved<UUID, Result>>();
         for (var left = in.readInt(); left > 0; left--) {
             var name = new UUID(in.readLong(), in.readLong());
             var beforeOpening = new SessionState.Evicted(in.readLong(), false);
@@ -303,7 +303,7 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
                         serial,
                         new Result(length < 0 ? null : ByteBuffer.wrap(in.readNBytes(length))));
             }
-            sessions.add(new SessionState.Frozen<>(name, beforeOpening, writes, floor, results));
+            sessions.add(new SessionState.Saved<>(name, beforeOpening, writes, floor, results));
         }
         return new SessionTable<>(
                 new SessionTable.Frozen<>("", evicted, List.of(), sessions), new Measure());

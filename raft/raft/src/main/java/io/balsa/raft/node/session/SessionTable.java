@@ -74,7 +74,7 @@ public final class SessionTable<K, V> {
             String owner,
             Evicted evicted,
             List<K> tombstones,
-            List<SessionState.Frozen<K, V>> sessions) {}
+            List<SessionState.Saved<K, V>> sessions) {}
 
     /// @param owner names the table among several
     public SessionTable(String owner, Measure<K, V> measure) {
@@ -242,7 +242,7 @@ public final class SessionTable<K, V> {
         }
 
         /// A point-in-time copy of a session.
-        public record Frozen<K, V>(
+        public record Saved<K, V>(
                 K name,
                 Evicted beforeOpening,
                 Writes writes,
@@ -265,8 +265,8 @@ public final class SessionTable<K, V> {
             this.beforeOpening = beforeOpening;
         }
 
-        Frozen<K, V> freeze() {
-            return new Frozen<>(name, beforeOpening, writes, floor, new TreeMap<>(outcomes));
+        Saved<K, V> freeze() {
+            return new Saved<>(name, beforeOpening, writes, floor, new TreeMap<>(outcomes));
         }
     }
 }

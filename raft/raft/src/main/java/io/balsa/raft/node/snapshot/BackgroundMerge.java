@@ -1,10 +1,5 @@
 package io.balsa.raft.node.snapshot;
 
-import static io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure.MERGE_BASELINE_MISSING;
-import static io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure.MERGE_BASELINE_PATH_MISSING;
-import static io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure.MERGE_BASELINE_PATH_REQUIRED;
-import static io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure.MERGE_UNKNOWN;
-
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
@@ -15,6 +10,7 @@ import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.node.SnapshotOptions.MergePolicy;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.Observer.SnapshotMerge;
+import io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure;
 import io.balsa.raft.node.runtime.Nanos;
 import io.balsa.raft.node.snapshot.InstallFailure.LogFields;
 import io.balsa.raft.node.snapshot.SnapshotBuilder.StoppableOutput;
@@ -119,7 +115,7 @@ final class BackgroundMerge {
     private long merge() throws IOException {
         try (var snapshot = store.open()) {
             if (snapshot == null) {
-                throw new IOException(MERGE_BASELINE_MISSING + ": there is no snapshot");
+                throw new IOException(Failure.MERGE_BASELINE_MISSING + ": there is no snapshot");
             }
             try (var draft = store.begin(snapshot.metadata())) {
                 var out = new StoppableOutput(draft.stream(), isStopping);
@@ -154,17 +150,17 @@ final class BackgroundMerge {
     }
 
     /// Some messages begin with the code.
-    private static SnapshotMerge.Failure kind(Exception reason) {
+    private static Failure kind(Exception reason) {
         if (reason instanceof FileNotFoundException) {
-            return MERGE_BASELINE_PATH_MISSING;
+            return Failure.MERGE_BASELINE_PATH_MISSING;
         }
         if (reason instanceof CorruptSnapshotException) {
-            return MERGE_BASELINE_PATH_REQUIRED;
+            return Failure.MERGE_BASELINE_PATH_REQUIRED;
         }
         var message = String.valueOf(reason.getMessage());
-        return Arrays.stream(SnapshotMerge.Failure.values())
+        return Arrays.stream(Failure.values())
                 .filter(code -> message.startsWith(code + ":"))
                 .findFirst()
-                .orElse(MERGE_UNKNOWN);
+                .orElse(Failure.MERGE_UNKNOWN);
     }
 }

@@ -1,11 +1,5 @@
 package io.balsa.raft.node.snapshot;
 
-import static io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure.MERGE_BASELINE_MISSING;
-import static io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure.MERGE_BASELINE_PATH_MISSING;
-import static io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure.MERGE_BASELINE_PATH_REQUIRED;
-import static io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure.MERGE_INJECTED_FAILURE;
-import static io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure.MERGE_UNKNOWN;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -26,6 +20,7 @@ import io.balsa.raft.node.LocalGroup;
 import io.balsa.raft.node.SnapshotOptions.MergePolicy;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.Observer.SnapshotMerge;
+import io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure;
 import io.balsa.raft.node.metrics.Observer.SnapshotMerge.Trigger;
 
 import org.jspecify.annotations.Nullable;
@@ -157,7 +152,7 @@ class BackgroundMergeTest {
     void triesThreeTimesWithLongerPausesAndAgainAfterTheNextSnapshot() throws IOException {
         var merge =
                 merging((_, _) -> {
-                    throw new IOException(MERGE_INJECTED_FAILURE + ": a test wants it");
+                    throw new IOException(Failure.MERGE_INJECTED_FAILURE + ": a test wants it");
                 });
         for (var i = 0; i < 4; i++) {
             save(100);
@@ -173,7 +168,9 @@ class BackgroundMergeTest {
         now += SECONDS.toNanos(10_000);
         merge.run();
         assertThat(merges).extracting(SnapshotMerge::retries).containsExactly(0, 1, 2);
-        assertThat(merges).extracting(SnapshotMerge::failure).containsOnly(MERGE_INJECTED_FAILURE);
+        assertThat(merges)
+                .extracting(SnapshotMerge::failure)
+                .containsOnly(Failure.MERGE_INJECTED_FAILURE);
         assertThat(store.chain()).isEqualTo(new SnapshotChain(100, 3, 300));
 
         save(100);
@@ -200,7 +197,10 @@ class BackgroundMergeTest {
 
         assertThat(merges)
                 .extracting(SnapshotMerge::failure)
-                .containsExactly(MERGE_BASELINE_PATH_MISSING, MERGE_BASELINE_PATH_REQUIRED, null);
+                .containsExactly(
+                        Failure.MERGE_BASELINE_PATH_MISSING,
+                        Failure.MERGE_BASELINE_PATH_REQUIRED,
+                        null);
     }
 
     @Test
@@ -212,7 +212,7 @@ class BackgroundMergeTest {
         merge.run();
         assertThat(merges)
                 .extracting(SnapshotMerge::failure)
-                .containsExactly(MERGE_BASELINE_MISSING);
+                .containsExactly(Failure.MERGE_BASELINE_MISSING);
     }
 
     /// Lists snapshots, but finds none when one is opened.
@@ -263,7 +263,9 @@ class BackgroundMergeTest {
         }
         merge.run();
 
-        assertThat(merges).extracting(SnapshotMerge::failure).containsExactly(MERGE_UNKNOWN);
+        assertThat(merges)
+                .extracting(SnapshotMerge::failure)
+                .containsExactly(Failure.MERGE_UNKNOWN);
     }
 
     @Test

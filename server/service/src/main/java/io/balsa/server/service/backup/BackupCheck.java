@@ -333,7 +333,7 @@ final class BackupCheck {
     }
 
     private void giveUp() throws IOException {
-        var notice = new Notice(parts.millis(), 0, Notice.Kind.GAP, "" + log.latest().revision());
+        var notice = new Notice(parts.millis(), 0, Notice.Event.GAP, "" + log.latest().revision());
         timeline.put(notice);
         LOG.warn("the backup has a gap, and continues with a full checkpoint");
         log.update(BackupState.Builder::clearOldest);

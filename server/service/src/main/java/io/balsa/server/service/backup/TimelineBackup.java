@@ -207,8 +207,8 @@ final class TimelineBackup {
         log.confirmLeadership();
         var next = parts.newTimeline();
         var now = parts.millis();
-        timeline.put(new Notice(now, now + retention.toMillis(), Notice.Kind.FORK, next));
-        parts.archive().timeline(next).put(new Notice(now, 0, Notice.Kind.FORK, name()));
+        timeline.put(new Notice(now, now + retention.toMillis(), Notice.Event.FORK, next));
+        parts.archive().timeline(next).put(new Notice(now, 0, Notice.Event.FORK, name()));
         LOG.warn(
                 "a copy of this cluster, or another writer, has added to the"
                         + " backup's timeline {}; continuing in {}",

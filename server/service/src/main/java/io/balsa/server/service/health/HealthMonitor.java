@@ -299,7 +299,7 @@ public final class HealthMonitor {
         }
         for (var notice : status.alarms()) {
             var _ =
-                    notice.kind() == Notice.Kind.FORK
+                    notice.kind() == Notice.Event.FORK
                             ? report.setFork(notice.description())
                             : report.setDamage(notice.description());
         }

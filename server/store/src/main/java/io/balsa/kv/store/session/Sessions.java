@@ -166,7 +166,7 @@ public final class Sessions {
         }
     }
 
-    private static void digest(StateChecksum digest, SessionState.Frozen<Bytes, Outcome> session) {
+    private static void digest(StateChecksum digest, SessionState.Saved<Bytes, Outcome> session) {
         digest.bytes(session.name());
         digest(digest, session.beforeOpening());
         digest.number(session.writes().lastRevision());

@@ -213,7 +213,7 @@ final class StateReader {
             for (var more = in.readCount(); more > 0; more--) {
                 tombstones.add(in.readBytes());
             }
-            var sessions = new ArrayList<SessionState.Frozen<Bytes, Outcome>>();
+            var sessions = new ArrayList<SessionState.Saved<Bytes, Outcome>>();
             for (var more = in.readCount(); more > 0; more--) {
                 sessions.add(session());
             }
@@ -222,7 +222,7 @@ final class StateReader {
         return owners;
     }
 
-    private SessionState.Frozen<Bytes, Outcome> session() throws IOException {
+    private SessionState.Saved<Bytes, Outcome> session() throws IOException {
         var name = in.readBytes();
         var evicted = evicted();
         var writes = new SessionState.Writes(in.readLong(), in.readBoolean());
@@ -231,7 +231,7 @@ final class StateReader {
         for (var left = in.readCount(); left > 0; left--) {
             outcomes.put(in.readLong(), outcome());
         }
-        return new SessionState.Frozen<>(name, evicted, writes, floor, outcomes);
+        return new SessionState.Saved<>(name, evicted, writes, floor, outcomes);
     }
 
     private SessionState.Evicted evicted() throws IOException {

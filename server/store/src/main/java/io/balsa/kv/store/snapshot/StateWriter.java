@@ -233,7 +233,7 @@ final class StateWriter {
         data.writeBoolean(evicted.hasLostTombstones());
     }
 
-    private static void write(DataOutputStream data, SessionState.Frozen<Bytes, Outcome> session)
+    private static void write(DataOutputStream data, SessionState.Saved<Bytes, Outcome> session)
             throws IOException {
         write(data, session.name());
         write(data, session.beforeOpening());

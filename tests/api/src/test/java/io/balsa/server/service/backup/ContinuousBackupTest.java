@@ -548,7 +548,7 @@ class ContinuousBackupTest {
 
         assertThat(status(server).alarms())
                 .extracting(Notice::kind)
-                .containsExactly(Notice.Kind.FORK);
+                .containsExactly(Notice.Event.FORK);
         timeline = status(server).timeline();
         assertRestores(new Latest(), last);
     }
@@ -576,7 +576,7 @@ class ContinuousBackupTest {
 
         assertThat(status(server).alarms())
                 .extracting(Notice::kind)
-                .containsExactly(Notice.Kind.GAP);
+                .containsExactly(Notice.Event.GAP);
         assertThat(requireNonNull(status(server).span()).oldest()).isAfter(now().minusSeconds(130));
         assertRestores(new Latest(), last);
     }

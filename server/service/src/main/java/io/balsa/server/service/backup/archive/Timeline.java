@@ -284,12 +284,12 @@ public record Timeline(ObjectStore store, Keyring keys, String name) {
 ///     notice-TIME-KEEP_UNTIL-KIND-SUBJECT
 ///
 /// @param keepUntilMillis nothing of the timeline may expire before this Unix time
-    public record Notice(long millis, long keepUntilMillis, Kind kind, String subject) {
+    public record Notice(long millis, long keepUntilMillis, Event kind, String subject) {
         private static final Pattern PATTERN =
                 Pattern.compile("notice-([0-9T.]+Z)-([0-9T.]+Z)-(fork|gap)-([0-9a-f-]{1,40})");
 
         /// What has happened.
-        public enum Kind {
+        public enum Event {
             /// Two writers have met. The subject is the other one's timeline.
             FORK,
 
@@ -305,7 +305,7 @@ public record Timeline(ObjectStore store, Keyring keys, String name) {
                         ? new Notice(
                                 ObjectName.TIME.parse(parts.group(1), Instant::from).toEpochMilli(),
                                 ObjectName.TIME.parse(parts.group(2), Instant::from).toEpochMilli(),
-                                Kind.valueOf(parts.group(3).toUpperCase(Locale.ROOT)),
+                                Event.valueOf(parts.group(3).toUpperCase(Locale.ROOT)),
                                 parts.group(4))
                         : null;
             } catch (DateTimeParseException _) {
