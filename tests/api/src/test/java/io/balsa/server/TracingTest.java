@@ -160,7 +160,7 @@ class TracingTest {
         var member = members.add(settings);
         if (isTraced) {
             var spans = SimpleSpanProcessor.create(exporter);
-            member.traceWith(Tracing.to(member.id(), member.config(), spans));
+            member.traceWith(Tracing.to(member.id(), member.config().tracing(), spans));
         }
         member.start();
         return member;

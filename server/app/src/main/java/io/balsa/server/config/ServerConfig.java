@@ -32,6 +32,7 @@ import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.memory.HeapPart;
 import io.balsa.server.service.store.LargestEntry;
 import io.balsa.server.service.watch.WatchHub.WatchLimits;
+import io.balsa.server.telemetry.tracing.Tracing;
 import io.balsa.tls.TlsFiles;
 
 import org.jspecify.annotations.Nullable;
@@ -74,6 +75,13 @@ public record ServerConfig(
     /// The value and the source of each setting.
     public List<Values.Effective> effective() {
         return values.effective();
+    }
+
+    public Tracing.Options tracing() {
+        var service = find(Settings.TRACING_SERVICE);
+        return new Tracing.Options(
+                service == null ? get(Settings.CLUSTER_NAME) : service,
+                get(Settings.TRACING_RATIO));
     }
 
     /// A copy for a member whose id and cluster have been determined.

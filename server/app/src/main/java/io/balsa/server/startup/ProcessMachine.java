@@ -248,9 +248,10 @@ public final class ProcessMachine implements Supervisor.Machine {
         parts.add(stores);
         stopListening();
         var config = requireNonNull(reader).configOf(identity, initialMembers);
+        var collector = config.find(Settings.TRACING_ENDPOINT);
         var tracing =
-                config.find(Settings.TRACING_ENDPOINT) != null
-                        ? parts.add(Tracing.open(identity.member(), config))
+                collector != null
+                        ? parts.add(Tracing.open(identity.member(), config.tracing(), collector))
                         : null;
         var sequence = new StartupSequence(config, parts, tracing, ports, process, failure);
         var claim = requireNonNull(directory).claim();

@@ -3,8 +3,6 @@ package io.balsa.server.telemetry.tracing;
 import io.balsa.kv.store.codec.CommandFormat.TraceContext;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.metrics.Observer;
-import io.balsa.server.config.ServerConfig;
-import io.balsa.server.config.Settings;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.service.store.ReplicatedStore.WriteTracer;
 import io.balsa.server.telemetry.tracing.RequestSpans.GrpcSpans;
@@ -37,7 +35,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
-import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -58,50 +55,51 @@ public final class Tracing implements AutoCloseable {
     private final SdkTracerProvider provider;
     private final Tracer tracer;
 
-    private Tracing(MemberId member, ServerConfig config, SpanProcessor spans) {
+    /// What the spans are called, and how many there are.
+    ///
+    /// @param sampleRatio the fraction of requests to sample, where the client has not decided
+    public record Options(String serviceName, double sampleRatio) {}
+
+    private Tracing(MemberId member, Options options, SpanProcessor spans) {
         provider =
                 SdkTracerProvider.builder()
-                        .setResource(resource(member, config))
+                        .setResource(resource(member, options))
                         .setSampler(
                                 Sampler.parentBased(
-                                        Sampler.traceIdRatioBased(
-                                                config.get(Settings.TRACING_RATIO))))
+                                        Sampler.traceIdRatioBased(options.sampleRatio())))
                         .addSpanProcessor(spans)
                         .build();
         tracer = provider.get("io.balsa.server");
     }
 
-    private static Resource resource(MemberId member, ServerConfig config) {
+    private static Resource resource(MemberId member, Options options) {
         return Resource.getDefault()
                 .merge(
                         Resource.create(
                                 Attributes.of(
                                         AttributeKey.stringKey("service.name"),
-                                        Objects.requireNonNullElse(
-                                                config.find(Settings.TRACING_SERVICE),
-                                                config.get(Settings.CLUSTER_NAME)),
+                                        options.serviceName(),
                                         AttributeKey.stringKey("service.instance.id"),
                                         member.toString())));
     }
 
     /// Sends spans to a collector, in batches.
-    public static Tracing open(MemberId member, ServerConfig config) {
+    public static Tracing open(MemberId member, Options options, URI endpoint) {
         var exporter =
                 OtlpHttpSpanExporter.builder()
-                        .setEndpoint(config.get(Settings.TRACING_ENDPOINT).toString())
+                        .setEndpoint(endpoint.toString())
                         .setTimeout(EXPORT_SECONDS_MAX, TimeUnit.SECONDS)
                         .build();
         var batches =
-                BatchSpanProcessor.builder(
-                                new SpanSender(config.get(Settings.TRACING_ENDPOINT), exporter))
+                BatchSpanProcessor.builder(new SpanSender(endpoint, exporter))
                         .setMaxQueueSize(QUEUED_SPANS_MAX)
                         .build();
-        return to(member, config, batches);
+        return to(member, options, batches);
     }
 
     /// Passes spans to `spans`.
-    public static Tracing to(MemberId member, ServerConfig config, SpanProcessor spans) {
-        return new Tracing(member, config, spans);
+    public static Tracing to(MemberId member, Options options, SpanProcessor spans) {
+        return new Tracing(member, options, spans);
     }
 
     /// Traces requests over HTTP.
