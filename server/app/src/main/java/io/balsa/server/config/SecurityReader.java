@@ -137,9 +137,10 @@ final class SecurityReader {
     // ---- TLS ----
 
     private void deriveFiles(TlsSection section, TlsDirectory directory) {
-        values.derive(section.certificate, directory.own(section.port).certificate().toString());
-        values.derive(section.key, directory.own(section.port).key().toString());
-        values.derive(section.authorities, directory.authorities(section.port).toString());
+        values.derive(
+                section.certificate, directory.own(section.port).certificate().toString(), TLS_DIR);
+        values.derive(section.key, directory.own(section.port).key().toString(), TLS_DIR);
+        values.derive(section.authorities, directory.authorities(section.port).toString(), TLS_DIR);
     }
 
     private Protocols protocols() {

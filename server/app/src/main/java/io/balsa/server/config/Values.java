@@ -89,6 +89,13 @@ public final class Values {
         parsed.computeIfAbsent(setting, _ -> setting.type().parser().apply(literal));
     }
 
+    /// Sets the default that follows from `basis`, whose place is shown as its source.
+    void derive(Setting<?> setting, Object literal, Setting<?> basis) {
+        var place = requireNonNull(given.get(basis)).place;
+        given.putIfAbsent(setting, new Given(literal, Source.DEFAULT, place));
+        derive(setting, literal);
+    }
+
     /// Replaces a value on behalf of the setting `decisive`.
     void replace(Setting<?> setting, Object literal, Setting<?> decisive) {
         var origin = requireNonNull(given.get(decisive));
