@@ -20,18 +20,19 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Holds the table against etcd's flags, against what `balsa etcd` does, and against the
 /// documentation, whose table `-Dgolden.rewrite` records.
 class EtcdFlagTableTest {
     private static final Path PAGE = Path.of("../../docs/operate/etcd-flags.md");
-    private static final String HEAD = "| Flag | Type | In Balsa |\n| --- | --- | --- |\n";
+    private static final String HEAD = "| Flags | In Balsa |\n| --- | --- |\n";
 
     private static List<EtcdFlag> flags(Class<?> treatment) {
         var flags =
@@ -167,14 +168,15 @@ class EtcdFlagTableTest {
 
     @Test
     void theDocumentationHasTheSameTable() throws IOException {
-        var rows =
-                EtcdFlagTable.ALL.stream()
-                        .sorted(Comparator.comparing(EtcdFlag::name))
-                        .map(it ->
-                                "| `--%s` | %s | %s |\n"
-                                        .formatted(
-                                                it.name(), it.type(), markdown(it.description())))
-                        .collect(Collectors.joining());
+        var flags = new LinkedHashMap<String, List<String>>();
+        EtcdFlagTable.ALL.stream()
+                .sorted(Comparator.comparing(EtcdFlag::name))
+                .forEach(it ->
+                        flags.computeIfAbsent(it.description(), _ -> new ArrayList<>())
+                                .add("--" + it.name()));
+        var rows = new StringBuilder();
+        flags.forEach((effect, names) ->
+                rows.append(markdown("| %s | %s |\n".formatted(String.join(", ", names), effect))));
         var page = Files.readString(PAGE);
         var expected = page.substring(0, page.indexOf(HEAD)) + HEAD + rows;
         if (System.getProperty("golden.rewrite") != null) {
