@@ -45,7 +45,7 @@ class InstanceFormatTest {
                                 """
                                 {"Addr":"a\\u002db", "Metadata": {"weight":2.5, "tags": ["x", {}]}}
                                 """))
-                .isEqualTo(instance("a-b", Map.of("weight", "2.5", "tags", "[\"x\", {}]")));
+                .isEqualTo(instance("a-b", Map.of("weight", "2.5", "tags", "[\"x\",{}]")));
     }
 
     @ParameterizedTest

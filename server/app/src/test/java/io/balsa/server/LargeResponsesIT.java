@@ -94,7 +94,7 @@ class LargeResponsesIT {
             var status = rangeWithAPause(channel).join();
             return status.getCode() == Status.Code.UNAVAILABLE
                     && requireNonNull(status.getDescription())
-                            .contains("internal.response_timeout_ms");
+                            .contains("within the response timeout");
         });
     }
 

@@ -26,15 +26,15 @@ class PortRejectionsIT {
                                 "500"));
         var half = "POST /kv/a HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\n\r\n1";
 
-        expect(server, get("/" + "x".repeat(1_000), ""), "414", "internal.http_head_bytes_max");
+        expect(server, get("/" + "x".repeat(1_000), ""), "414", "must not exceed 1000 bytes");
         expect(
                 server,
                 get("/", "X: " + "x".repeat(1_000) + "\r\n"),
                 "431",
-                "1000 bytes (internal.http_head_bytes_max)");
+                "must not exceed 1000 bytes");
         expect(server, "\0\0\0\0\0\0", "400", "neither HTTP/1.1 nor HTTP/2");
-        expect(server, half, "408", "internal.request_timeout_ms");
-        expect(server, "GET / HTTP/1.1\r\nHost: x\r\n", "408", "internal.request_timeout_ms", 2);
+        expect(server, half, "408", "within the request timeout");
+        expect(server, "GET / HTTP/1.1\r\nHost: x\r\n", "408", "within the request timeout", 2);
     }
 
     private static String get(String target, String header) {

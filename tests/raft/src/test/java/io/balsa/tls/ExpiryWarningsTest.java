@@ -3,7 +3,6 @@ package io.balsa.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.testkit.certificate.TestAuthority;
-import io.balsa.tls.Credentials.ExpiryWarnings;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

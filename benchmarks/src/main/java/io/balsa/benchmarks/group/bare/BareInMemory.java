@@ -25,7 +25,7 @@ public final class BareInMemory implements Contender {
 
     @Override
     public String setUp() {
-        return "ceiling without Raft: three threads connected by queues, nothing" + " is stored";
+        return "ceiling without Raft: three threads connected by queues, nothing is stored";
     }
 
     @Override

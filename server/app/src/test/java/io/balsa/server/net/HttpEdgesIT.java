@@ -238,7 +238,7 @@ class HttpEdgesIT {
                 }) {
             assertThat(fixture.exchange(port, half))
                     .startsWith("HTTP/1.1 408 ")
-                    .contains("internal.request_timeout_ms");
+                    .contains("within the request timeout");
             assertThat(fixture.exchange(port, "GET /a HTTP/1.1\r\nHost: x\r\n\r\n" + half))
                     .startsWith("HTTP/1.1 200 ")
                     .contains("HTTP/1.1 408 ");

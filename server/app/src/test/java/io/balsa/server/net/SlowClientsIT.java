@@ -63,7 +63,7 @@ class SlowClientsIT {
             var reply = new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
             assertThat(reply)
                     .startsWith("HTTP/1.1 408 ")
-                    .contains("did not arrive completely within internal.request_timeout_ms");
+                    .contains("did not arrive completely within the request timeout");
         }
     }
 
@@ -87,7 +87,7 @@ class SlowClientsIT {
 
         assertThat(status.getCode()).isEqualTo(Status.Code.DEADLINE_EXCEEDED);
         assertThat(status.getDescription())
-                .contains("did not arrive completely within internal.request_timeout_ms");
+                .contains("did not arrive completely within the request timeout");
         assertThat(EchoService.say(channel, "all")).isEqualTo("all");
     }
 
@@ -101,7 +101,7 @@ class SlowClientsIT {
             frames.write(Http2Frames.DATA, 1, new byte[] {0, 0, 0, 0, 2, 'h', 'i'});
             frames.call(3, "/" + EchoService.FOREVER.getFullMethodName());
             frames.write(Http2Frames.DATA, 3, new byte[] {0, 0, 0, 0, 2, 'h'});
-            awaitText(socket, "internal.request_timeout_ms");
+            awaitText(socket, "within the request timeout");
 
             frames.write(Http2Frames.DATA, 1, new byte[] {0, 0, 0, 0, 5, 'a', 'g', 'a', 'i', 'n'});
             awaitText(socket, "again");

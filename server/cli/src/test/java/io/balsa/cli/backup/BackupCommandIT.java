@@ -208,7 +208,7 @@ class BackupCommandIT {
         try (var http = HttpClient.newHttpClient()) {
             var request =
                     HttpRequest.newBuilder(URI.create("http://" + endpoint + "/metrics")).build();
-            var line = "\nbackup_revision(\\{.*})? %d.0\n".formatted(revision);
+            var line = "\nbackup_revision(\\{.*})? %d\n".formatted(revision);
             TestCluster.await(() ->
                     Pattern.compile(line)
                             .matcher(

@@ -99,8 +99,7 @@ class LargeBackupIT {
                         })
                 .hasMessageContaining("database space exceeded");
         var expected = "%,d keys".formatted(keys[0]);
-        var revision =
-                "(?s).*\\nbackup_revision(\\{[^}]*})? %d.0\\n.*".formatted(1 + keys[0] / 128);
+        var revision = "(?s).*\\nbackup_revision(\\{[^}]*})? %d\\n.*".formatted(1 + keys[0] / 128);
         Polling.untilTrue(
                 "the backup has all keys",
                 () -> member.http().get("/metrics").body().matches(revision));

@@ -35,7 +35,7 @@ public final class LargeMessageSender {
 
     private static final Status TOO_SLOW =
             Status.UNAVAILABLE.withDescription(
-                    "balsa: the client did not read its response within" + " the response timeout");
+                    "balsa: the client did not read its response within the response timeout");
 
     private final Call call;
     private final MessageSink sink;

@@ -370,7 +370,7 @@ class WatchHubTest {
             first.create(watch("a", 0), 0);
         }
         strict.turn();
-        assertThat(client.configured.getLast()).contains("internal.watches_per_connection_max");
+        assertThat(client.configured.getLast()).contains("has 2 watches, and may not have more");
 
         first.close();
         strict.open(client, "owner", "connection", _ -> null).create(watch("a", 0), 0);

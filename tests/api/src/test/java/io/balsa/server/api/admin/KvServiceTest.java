@@ -102,7 +102,7 @@ class KvServiceTest {
         rejects(
                 server,
                 put("k".repeat(11), "1"),
-                "request is too large: a key has 11 bytes, internal.key_bytes_max is 10");
+                "request is too large: a key has 11 bytes, the limit is 10");
         rejects(
                 server,
                 get("a", Consistency.CONSISTENCY_LOCAL).toBuilder().setIdempotencyKey(once).build(),

@@ -156,10 +156,7 @@ class EtcdWatchTest {
         for (var i = 0; i < 8; i++) {
             assertThat(watches.create(watch("a")).getCanceled()).isFalse();
         }
-        rejected(
-                watch("a"),
-                "balsa: this connection has 9 watches, and may not have more"
-                        + " (internal.watches_per_connection_max)");
+        rejected(watch("a"), "balsa: this connection has 9 watches, and may not have more");
     }
 
     private void rejected(WatchCreateRequest.Builder request, String reason) {

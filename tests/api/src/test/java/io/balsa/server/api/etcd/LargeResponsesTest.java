@@ -249,7 +249,7 @@ class LargeResponsesTest {
 
         assertThat(pins()).isZero();
         assertThat(range.end().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
-        assertThat(range.end().getDescription()).contains("internal.response_timeout_ms");
+        assertThat(range.end().getDescription()).contains("within the response timeout");
     }
 
     @Test

@@ -188,9 +188,7 @@ class KeyValueRoutesTest {
         assertThat(send("POST", "/kv/k", "v".repeat(1001)))
                 .isEqualTo(
                         "413 {\"error\":\"request is too large: a value has 1001 bytes,"
-                                + " internal.value_bytes_max"
-                                + " is"
-                                + " 1000\",\"may_have_happened\":false}");
+                                + " the limit is 1000\",\"may_have_happened\":false}");
     }
 
     @Test

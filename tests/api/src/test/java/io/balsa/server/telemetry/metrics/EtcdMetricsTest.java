@@ -227,10 +227,13 @@ class EtcdMetricsTest {
 
         var scrape = scrape(server);
 
-        var check = "{name=\"non_learner\",type=\"readyz\"";
+        var check = "{name=\"non_learner\",%stype=\"readyz\"}";
         assertThat(scrape.of("etcd_server_health_success")).isEqualTo(1);
-        assertThat(scrape.of("etcd_server_healthcheck" + check + "}")).isEqualTo(1);
-        assertThat(scrape.of("etcd_server_healthchecks_total" + check + ",status=\"success\"}"))
+        assertThat(scrape.of("etcd_server_healthcheck" + check.formatted(""))).isEqualTo(1);
+        assertThat(
+                        scrape.of(
+                                "etcd_server_healthchecks_total"
+                                        + check.formatted("status=\"success\",")))
                 .isEqualTo(2);
     }
 
@@ -253,7 +256,7 @@ class EtcdMetricsTest {
                         "etcd_server_client_requests_total"
                                 + "{client_api_version=\"3.7\",type=\"unary\"} 1",
                         "etcd_server_request_duration_seconds_count"
-                                + "{type=\"Put\",success=\"false\"} 1",
+                                + "{success=\"false\",type=\"Put\"} 1",
                         "etcd_server_apply_duration_seconds_count"
                                 + "{op=\"Put\",success=\"true\",version=\"v3\"} 1",
                         "etcd_server_slow_apply_total 0");

@@ -110,7 +110,7 @@ class OpenraftRoutesTest {
         assertThat(http.post(server, "/read", "'" + "k".repeat(101) + "'"))
                 .isEqualTo(
                         "200 {\"Err\":{\"TooLarge\":{\"message\":\"request is too large: a key has"
-                                + " 101 bytes, internal.key_bytes_max is 100\","
+                                + " 101 bytes, the limit is 100\","
                                 + "\"may_have_happened\":false}}}");
         assertThat(http.post(server, "/init", "[]"))
                 .startsWith("200 {\"Err\":{\"AlreadyBootstrapped\"");
