@@ -84,7 +84,7 @@ public final class Server implements AutoCloseable {
     }
 
     /// Applies the limits, the quota and the retention of `config` that can change while the member
-    /// runs ([ServerConfig#RELOADABLE]), and ignores the rest. The log belongs to the process.
+    /// runs, and ignores the rest. The log belongs to the process.
     public void reload(ServerConfig config) {
         machine.reload(config);
     }
