@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import org.junit.jupiter.api.Test;
 
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Time, threads and files may only be used in the listed classes, so that the simulator can
 /// replace them.
@@ -70,11 +71,8 @@ class SeamsTest {
                 .that(
                         areNot(
                                 "io.balsa.raft.log.disk.FileDisk",
-                                PREALLOCATION,
                                 "io.balsa.raft.log.disk.DirectFile",
-                                "io.balsa.raft.log.disk.DataDirectory.LazyDisk",
                                 "io.balsa.raft.log.disk.DataDirectory",
-                                "io.balsa.raft.log.disk.DataDirectory.DirectoryLock",
                                 "io.balsa.raft.log.disk.WindowsDisk",
                                 // The files of the application, which are real in the simulator
                                 // too.
@@ -86,10 +84,11 @@ class SeamsTest {
                 .check(SIMULATED);
     }
 
+    /// Also excludes the classes that are nested in these.
     private static DescribedPredicate<JavaClass> areNot(String... classNames) {
-        var named = Set.of(classNames);
+        var prefixes = Stream.of(classNames).map(name -> name + "$").toList();
         return describe(
                 "are not " + String.join(", ", classNames),
-                type -> !named.contains(type.getName().replaceFirst("\\$.*", "")));
+                type -> prefixes.stream().noneMatch((type.getName() + "$")::startsWith));
     }
 }
