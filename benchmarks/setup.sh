@@ -302,7 +302,7 @@ compare_libraries() {
 
 # compare_in_memory ARGUMENT...: the same with empty commands, as in OpenRaft's benchmark.
 compare_in_memory() {
-  compare_libraries value=0 'java=-Xms6g -Xmx6g --enable-native-access=ALL-UNNAMED' "$@"
+  compare_libraries value=0 "java=${opt[java-options]} --enable-native-access=ALL-UNNAMED" "$@"
 }
 
 # The `figures` of `compare_libraries`. Their columns are the numbers of clients.
