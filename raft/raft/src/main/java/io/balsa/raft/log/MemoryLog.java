@@ -55,7 +55,10 @@ public final class MemoryLog implements LogStore {
                 resetAfter(reset);
             }
             truncateAfter(write.keepThrough());
-            write.entries().forEach(this::append);
+            var entries = write.entries();
+            for (var at = 0; at < entries.size(); at++) {
+                append(entries.get(at));
+            }
         }
     }
 

@@ -28,9 +28,10 @@ public sealed interface PeerMessage {
     default long bytes() {
         return switch (this) {
             case Protocol protocol -> {
-                var sum = NodeLimits.ENTRY_BYTES * protocol.entries().size();
-                for (var entry : protocol.entries()) {
-                    sum += entry.payloadBytes();
+                var entries = protocol.entries();
+                var sum = NodeLimits.ENTRY_BYTES * entries.size();
+                for (var at = 0; at < entries.size(); at++) {
+                    sum += entries.get(at).payloadBytes();
                 }
                 yield sum;
             }

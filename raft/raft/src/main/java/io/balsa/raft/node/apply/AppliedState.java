@@ -102,16 +102,18 @@ final class AppliedState<R> {
     /// Passes the commands from `first` on to a state machine that takes batches. A batch ends
     /// where a digest is due.
     void beginBatch(List<Entry> run, int first) {
-        var end = first;
+        var end = first + 1;
         while (end < run.size()
-                && run.get(end).kind() == Entry.Kind.COMMAND
-                && machine.batches(run.get(end))
-                && (end == first || !EntriesDigest.isEnd(run.get(end - 1).id().index()))) {
+                && batches(run.get(end))
+                && !EntriesDigest.isEnd(run.get(end - 1).id().index())) {
             end++;
         }
-        if (end > first) {
-            batch = machine.applyAll(run.subList(first, end)).iterator();
-        }
+        batch = machine.applyAll(run.subList(first, end)).iterator();
+    }
+
+    /// Whether this entry can be in a batch.
+    boolean batches(Entry entry) {
+        return entry.kind() == Entry.Kind.COMMAND && machine.batches(entry);
     }
 
     /// Whether the state machine is ahead of [#index].

@@ -627,13 +627,16 @@ public final class Applier<R> {
         for (var next = (int) (state.index() + 1 - entries.getFirst().id().index());
                 next < entries.size();
                 next++) {
+            var entry = entries.get(next);
             if (!state.isInBatch()) {
                 if (mustAbandon()) {
                     return;
                 }
-                state.beginBatch(entries, next);
+                if (state.batches(entry)) {
+                    state.beginBatch(entries, next);
+                }
             }
-            apply(entries.get(next));
+            apply(entry);
             if (!state.isInBatch() && isSliceOver()) {
                 interrupted = new Work.Apply<>(index, entries);
                 return;

@@ -81,6 +81,9 @@ final class CommandsAwaitingApply<R> {
     /// The caller whose command is the applied entry `id`; null if there is none. Fails earlier
     /// callers, because their results are unknown here.
     @Nullable Command<R> take(EntryId id) {
+        if (runs.isEmpty()) {
+            return null;
+        }
         while (!runs.isEmpty() && runs.getFirst().end() <= id.index()) {
             runs.removeFirst().remove(0, id.index(), CommandsAwaitingApply::failUnknown);
         }

@@ -74,7 +74,8 @@ final class DiskWriter {
     /// A write, and the messages to send once it is durable.
     ///
     /// @param write null if the job only waits for earlier writes
-    record Job(long sequence, @Nullable LogWrite write, List<Send> then) {}
+    /// @param bytes the size of its entries' payloads
+    record Job(long sequence, @Nullable LogWrite write, long bytes, List<Send> then) {}
 
     /// @param link the link to other members
     /// @param inbox receives completion events
@@ -207,7 +208,7 @@ final class DiskWriter {
         try {
             switch (failure) {
                 case null -> {
-                    metrics.onWritten(batch.entries, begun);
+                    metrics.onWritten(batch.entries, batch.bytes, begun);
                     complete(batch);
                 }
                 case DiskFullException full -> retryLater(batch, full);
@@ -302,9 +303,7 @@ final class DiskWriter {
             } else {
                 own().addAll(write.entries());
             }
-            for (var entry : write.entries()) {
-                bytes += entry.payloadBytes();
-            }
+            bytes += job.bytes();
         }
 
         LogWrite write() {

@@ -2,7 +2,8 @@ package io.balsa.raft.node.loop;
 
 import static io.balsa.raft.core.Check.check;
 
-import io.balsa.raft.model.EntryId;
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.raft.model.LogSlice;
 import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.spi.Entry;
@@ -11,79 +12,97 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /// The tail of the log in memory: entries that are not on disk yet and, up to a limit, those that
 /// others may still need. Entries are evicted as early as possible, because the garbage collector
 /// copies everything that survives. Runs on the event loop only.
+///
+/// Entries stay in the runs in which they were appended, and are evicted with their run. The same
+/// list then usually goes to the disk, to every follower and to the state machine.
 final class EntryCache {
-    private static final int SLOTS_MIN = 16;
+    /// The approximate memory of a run, without its entries.
+    private static final long RUN_BYTES = 128;
 
     private final long bytesMax;
-    private Entry[] ring = new Entry[SLOTS_MIN];
+
+    /// Consecutive runs, by their first index.
+    private final NavigableMap<Long, Run> runs = new TreeMap<>();
+
     private long firstIndex;
     private long nextIndex;
     private long bytes;
 
-    /// The last appended entries, as one list, which goes to every follower.
-    private List<Entry> latest = List.of();
+    private record Run(long first, List<Entry> entries, long bytes) {
+        long last() {
+            return first + entries.size() - 1;
+        }
+
+        /// Those of its entries that are in this range.
+        List<Entry> within(long from, long to) {
+            return entries.subList(
+                    (int) Math.max(0, from - first), (int) (Math.min(to, last()) - first + 1));
+        }
+    }
 
     /// Starts after `lastIndex`, the last entry that is only on disk.
     EntryCache(long lastIndex, long bytesMax) {
         this.bytesMax = bytesMax;
+        reset(lastIndex);
+    }
+
+    /// The log was replaced, and continues after `lastIndex`.
+    void reset(long lastIndex) {
+        runs.clear();
+        bytes = 0;
         firstIndex = lastIndex + 1;
         nextIndex = firstIndex;
     }
 
     void truncateAfter(long index) {
-        while (nextIndex > firstIndex && nextIndex - 1 > index) {
-            nextIndex--;
-            bytes -= bytesOf(take(nextIndex));
-            latest = List.of();
+        if (index < firstIndex - 1) {
+            reset(index);
         }
-        if (nextIndex > index + 1) {
-            firstIndex = index + 1;
-            nextIndex = firstIndex;
+        while (nextIndex > index + 1) {
+            var run = runs.pollLastEntry().getValue();
+            bytes -= run.bytes;
+            nextIndex = run.first;
+            if (run.first <= index) {
+                var kept = List.copyOf(run.within(run.first, index));
+                append(kept, kept.stream().mapToLong(Entry::payloadBytes).sum());
+            }
         }
     }
 
-    /// The log was replaced, and continues after `lastIndex`.
-    void reset(long lastIndex) {
-        truncateAfter(firstIndex - 1);
-        firstIndex = lastIndex + 1;
-        nextIndex = firstIndex;
-    }
-
-    void append(List<Entry> run) {
-        run.forEach(this::append);
-        latest = run;
-    }
-
-    void append(Entry entry) {
-        check(entry.id().index() == nextIndex, "cached entries are contiguous");
-        if (nextIndex - firstIndex == ring.length) {
-            grow();
+    /// Appends consecutive entries. The list must not change afterwards.
+    ///
+    /// @param payloadBytes of all of them
+    void append(List<Entry> entries, long payloadBytes) {
+        if (entries.isEmpty()) {
+            return;
         }
-        ring[slot(nextIndex)] = entry;
-        bytes += bytesOf(entry);
-        nextIndex++;
+        var runBytes = RUN_BYTES + NodeLimits.ENTRY_BYTES * entries.size() + payloadBytes;
+        var run = new Run(entries.getFirst().id().index(), entries, runBytes);
+        check(
+                run.first == nextIndex && run.last() == entries.getLast().id().index(),
+                "cached entries are contiguous");
+        runs.put(run.first, run);
+        bytes += run.bytes;
+        nextIndex = run.last() + 1;
     }
 
     /// Evicts the entries up to `settledThrough`, and further old ones while the cache is too
     /// large, but none after `neededAfter`.
     void trim(long settledThrough, long neededAfter) {
-        var last = Math.min(neededAfter, nextIndex - 1);
-        while (firstIndex <= last && (firstIndex <= settledThrough || bytes > bytesMax)) {
-            bytes -= bytesOf(take(firstIndex));
-            firstIndex++;
-        }
-    }
-
-    /// Evicts all entries up to `neededAfter`, and frees the memory of a cache that is then empty.
-    void shrink(long neededAfter) {
-        trim(neededAfter, neededAfter);
-        if (firstIndex == nextIndex) {
-            latest = List.of();
-            ring = ring.length == SLOTS_MIN ? ring : new Entry[SLOTS_MIN];
+        while (firstIndex < nextIndex && (firstIndex <= settledThrough || bytes > bytesMax)) {
+            var run = runs.firstEntry().getValue();
+            if (run.last() > neededAfter || (run.last() > settledThrough && bytes <= bytesMax)) {
+                return;
+            }
+            runs.pollFirstEntry();
+            bytes -= run.bytes;
+            firstIndex = run.last() + 1;
         }
     }
 
@@ -101,16 +120,18 @@ final class EntryCache {
             return null;
         }
         check(last < nextIndex, "only entries in the log are requested");
-        if (!latest.isEmpty()
-                && latest.getFirst().id().index() == first
-                && latest.getLast().id().index() == last) {
-            return latest;
+        if (first > last) {
+            return List.of();
+        }
+        var run = requireNonNull(runs.floorEntry(first)).getValue();
+        if (run.first == first && run.last() == last) {
+            return run.entries;
         }
         var entries = new ArrayList<Entry>((int) (last - first + 1));
-        for (var index = first; index <= last; index++) {
-            entries.add(ring[slot(index)]);
+        for (var each : runs.subMap(run.first, true, last, true).values()) {
+            entries.addAll(each.within(first, last));
         }
-        return entries;
+        return List.copyOf(entries);
     }
 
     /// The end of `slice` that is in memory, which may be empty. The earlier entries are on disk;
@@ -124,30 +145,5 @@ final class EntryCache {
     /// The entries of `slice`; null if some of them are only on disk.
     @Nullable List<Entry> of(LogSlice slice) {
         return slice.isEmpty() ? List.of() : between(slice.firstIndex(), slice.lastIndex());
-    }
-
-    private Entry take(long index) {
-        var slot = slot(index);
-        var entry = ring[slot];
-        ring[slot] = NOTHING;
-        return entry;
-    }
-
-    private static long bytesOf(Entry entry) {
-        return NodeLimits.ENTRY_BYTES + entry.payloadBytes();
-    }
-
-    private static final Entry NOTHING = Entry.blank(EntryId.NONE);
-
-    private int slot(long index) {
-        return (int) (index & (ring.length - 1));
-    }
-
-    private void grow() {
-        var old = ring;
-        ring = new Entry[old.length * 2];
-        for (var index = firstIndex; index < nextIndex; index++) {
-            ring[slot(index)] = old[(int) (index & (old.length - 1))];
-        }
     }
 }

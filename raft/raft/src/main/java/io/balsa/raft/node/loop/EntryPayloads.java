@@ -77,21 +77,24 @@ final class EntryPayloads {
 
     void persist(Effect.Persist persist) {
         LogWrite write = null;
+        var bytes = 0L;
         var change = persist.log();
         if (change != null) {
             var base = change.entries().previous();
             var entries = staged(change.entries());
             beginAfter(base.index(), persist.snapshot() != null);
-            cache.append(entries);
-            for (var entry : entries) {
-                sizes.append(entry.payloadBytes());
+            for (var at = 0; at < entries.size(); at++) {
+                var size = entries.get(at).payloadBytes();
+                sizes.append(size);
+                bytes += size;
             }
+            cache.append(entries, bytes);
             var reset = persist.snapshot() == null ? null : base;
             write = new LogWrite(persist.ballot(), reset, base.index(), entries);
         } else if (persist.ballot() != null) {
             write = new LogWrite(persist.ballot(), sizes.lastIndex(), List.of());
         }
-        writer.add(new DiskWriter.Job(persist.sequence(), write, persist.then()));
+        writer.add(new DiskWriter.Job(persist.sequence(), write, bytes, persist.then()));
     }
 
     /// The entries of `slice`. Entries with the same id are identical (§5.3), so it does not matter
@@ -112,7 +115,7 @@ final class EntryPayloads {
                 entries.add(entry);
             }
         }
-        return entries;
+        return List.copyOf(entries);
     }
 
     /// If the first and last entries are equal, so are all between them (§5.3, Log Matching).
@@ -199,7 +202,7 @@ final class EntryPayloads {
 
     /// Evicts all entries that can be read from disk instead.
     void shrinkCache() {
-        cache.shrink(dispatchedIndex);
+        cache.trim(dispatchedIndex, dispatchedIndex);
     }
 
     /// Charges the log, the cache and `otherBytes` to the host, and shrinks the cache if its memory

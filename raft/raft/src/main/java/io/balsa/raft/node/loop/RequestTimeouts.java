@@ -42,7 +42,8 @@ final class RequestTimeouts {
     /// The future of a request. When it completes, its timeout lets go of the request and the
     /// result, which may be large, without waiting for a sweep.
     static class Future<T> extends CompletableFuture<T> {
-        private volatile @Nullable Timeout timeout;
+        /// Not volatile: a request that completes just as this is set waits for a sweep.
+        private @Nullable Timeout timeout;
 
         @Override
         public boolean complete(T result) {

@@ -60,13 +60,9 @@ public final class NodeMetrics {
     }
 
     /// A log write that began at `begun` has completed.
-    public void onWritten(List<Entry> entries, long begun) {
+    public void onWritten(List<Entry> entries, long bytes, long begun) {
         counterRecorder.count(RaftCounter.DISK_WRITES);
         counterRecorder.count(RaftCounter.ENTRIES_APPENDED, entries.size());
-        var bytes = 0L;
-        for (var entry : entries) {
-            bytes += entry.payloadBytes();
-        }
         counterRecorder.count(RaftCounter.DISK_PAYLOAD_BYTES, bytes);
         var nanos = now() - begun;
         diskWrites.record(nanos, 1);

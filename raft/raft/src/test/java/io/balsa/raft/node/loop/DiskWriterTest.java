@@ -84,7 +84,7 @@ class DiskWriterTest {
     }
 
     private void add(@Nullable LogWrite write, Message message) {
-        writer.add(new DiskWriter.Job(++sequence, write, List.of(new Send(TWO, message))));
+        writer.add(new DiskWriter.Job(++sequence, write, 0, List.of(new Send(TWO, message))));
     }
 
     @Test
@@ -153,6 +153,7 @@ class DiskWriterTest {
                 new DiskWriter.Job(
                         ++sequence,
                         LogWrite.reset(new Ballot(6, null), new EntryId(6, 2)),
+                        0,
                         List.of()));
         append(6, 2, 3);
         writer.run();

@@ -20,8 +20,8 @@ class EntryCacheTest {
     /// are only on disk. The simulator found this case.
     @Test
     void hasTheEndOfASliceWhoseBeginningOnlyTheDiskHas() {
-        recent.append(THIRD);
-        recent.append(FOURTH);
+        recent.append(List.of(THIRD), 0);
+        recent.append(List.of(FOURTH), 0);
 
         assertThat(recent.of(slice(1, 4))).isNull();
         assertThat(recent.endOf(slice(1, 4))).containsExactly(THIRD, FOURTH);
@@ -32,7 +32,7 @@ class EntryCacheTest {
     @Test
     void countsWhatEntriesWithoutAPayloadTake() {
         for (var index = 3; index <= 100; index++) {
-            recent.append(Entry.blank(new EntryId(1, index)));
+            recent.append(List.of(Entry.blank(new EntryId(1, index))), 0);
         }
 
         recent.trim(0, 100);
@@ -43,8 +43,8 @@ class EntryCacheTest {
 
     @Test
     void keepsNothingThatIsSettledAndAllThatIsNeeded() {
-        recent.append(THIRD);
-        recent.append(FOURTH);
+        recent.append(List.of(THIRD), 0);
+        recent.append(List.of(FOURTH), 0);
 
         recent.trim(3, 3);
 
@@ -54,8 +54,29 @@ class EntryCacheTest {
         assertThat(recent.has(4)).isTrue();
         recent.trim(9, 9);
         assertThat(recent.has(4)).isFalse();
-        recent.append(Entry.blank(new EntryId(1, 5)));
+        recent.append(List.of(Entry.blank(new EntryId(1, 5))), 0);
         assertThat(recent.between(5, 5)).hasSize(1);
+    }
+
+    @Test
+    void cutsAcrossRuns() {
+        var fifth = Entry.blank(new EntryId(1, 5));
+        var sixth = Entry.blank(new EntryId(1, 6));
+        var other = Entry.blank(new EntryId(2, 6));
+        recent.append(List.of(THIRD, FOURTH), 0);
+        recent.append(List.of(fifth, sixth), 0);
+        assertThat(recent.between(4, 5)).containsExactly(FOURTH, fifth);
+
+        recent.truncateAfter(5);
+        recent.append(List.of(other), 0);
+        recent.trim(6, 3);
+        assertThat(recent.between(4, 6)).containsExactly(FOURTH, fifth, other);
+
+        recent.truncateAfter(1);
+        assertThat(recent.bytes()).isZero();
+        assertThat(recent.has(2)).isFalse();
+        recent.append(List.of(Entry.blank(new EntryId(3, 2))), 0);
+        assertThat(recent.between(2, 2)).hasSize(1);
     }
 
     private static LogSlice slice(long previous, long last) {

@@ -134,7 +134,7 @@ public final class LaneRaces {
 
     private static DiskWriter.Job job(long index) {
         var write = new LogWrite(null, index - 1, List.of(Entry.blank(new EntryId(1, index))));
-        return new DiskWriter.Job(index, write, List.of());
+        return new DiskWriter.Job(index, write, 0, List.of());
     }
 
     /// A read on its caller's thread sees the state between two commands, and none is lost.
