@@ -31,7 +31,7 @@ add_member() {
     sleep 0.02
   done
   start=$(millis)
-  "$balsa" cluster add-learner "2=127.0.0.1:$((port + 3))" --promote --endpoints "$client,$second" \
+  "$balsa" member add "2=127.0.0.1:$((port + 3))" --promote --endpoints "$client,$second" \
     --timeout 60s --catch-up-timeout 10m >/dev/null
   add_millis=$(($(millis) - start))
 }

@@ -22,12 +22,10 @@ import io.balsa.cli.history.ExportCommand;
 import io.balsa.cli.history.HistoryCommand;
 import io.balsa.cli.history.ImportCommand;
 import io.balsa.cli.history.RevertCommand;
-import io.balsa.cli.keys.CasCommand;
 import io.balsa.cli.keys.CompactCommand;
 import io.balsa.cli.keys.DelCommand;
 import io.balsa.cli.keys.GetCommand;
 import io.balsa.cli.keys.PutCommand;
-import io.balsa.cli.keys.RangeCommand;
 import io.balsa.cli.keys.TxnCommand;
 import io.balsa.cli.keys.WatchKeysCommand;
 import io.balsa.cli.lease.LeaseCommand;
@@ -58,9 +56,7 @@ final class Commands {
             List.of(
                     add(KEYS, "put", PutCommand.class),
                     add(KEYS, "get", GetCommand.class),
-                    add(KEYS, "range", RangeCommand.class),
                     add(KEYS, "del", DelCommand.class),
-                    add(KEYS, "cas", CasCommand.class),
                     add(KEYS, "txn", TxnCommand.class),
                     add(KEYS, "watch", WatchKeysCommand.class),
                     add(KEYS, "history", HistoryCommand.class),

@@ -39,7 +39,7 @@ class ConsoleCommandsTest {
         }
 
         assertThat(commands)
-                .contains("auth enable", "cas --if-absent --lease 1 1 1", "lease grant 60")
+                .contains("auth enable", "put --if-absent --lease 1 1 1", "lease grant 60")
                 .anyMatch(command -> command.matches("serve .* --join 1"));
         assertThat(commands).allSatisfy(ConsoleCommandsTest::assertExists);
     }

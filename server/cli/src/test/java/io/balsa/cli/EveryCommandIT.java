@@ -42,8 +42,8 @@ class EveryCommandIT {
             """
             put a 1 $C
             get a $C
-            range $C
-            cas a 2 --if-value 1 $C
+            get --prefix $C
+            put a 2 --if-value 1 $C
             txn --put b 1 $C
             del b $C
             watch a --revision 2 --changes 1 $C
@@ -59,14 +59,10 @@ class EveryCommandIT {
             lease revoke $L $C
             status $C
             member list $C
-            member add-learner 2=127.0.0.1:1 --no-wait $C
-            cluster move 2=127.0.0.1:2 --no-wait $C
+            member add 2=127.0.0.1:1 --no-wait $C
+            member move 2=127.0.0.1:2 --no-wait $C
             member remove 2 $C
             member promote 1 $C
-            cluster status $C
-            cluster add-learner 3=127.0.0.1:1 --no-wait $C
-            cluster remove 3 $C
-            cluster promote 1 $C
             cluster transfer 1 $C
             cluster watch --changes 1 $C
             ! cluster init $C

@@ -62,7 +62,7 @@ class JsonFailuresIT {
         var endpoint = TestCluster.endpoint(cluster.alone());
 
         var unknown =
-                failure(CliRunner.run("cluster", "promote", "9", "-o", "json", "-e", endpoint));
+                failure(CliRunner.run("member", "promote", "9", "-o", "json", "-e", endpoint));
         assertThat(unknown.get("code").asText()).isEqualTo("unknown_member");
         assertThat(unknown.get("member").asText()).isEqualTo(endpoint);
         assertThat(unknown.get("hint").asText()).contains("lists the members");
@@ -74,7 +74,7 @@ class JsonFailuresIT {
         assertThat(missing.exitCode()).isOne();
 
         var other =
-                CliRunner.run("cas", "k", "v", "--if-version", "2", "-o", "json", "-e", endpoint);
+                CliRunner.run("put", "k", "v", "--if-version", "2", "-o", "json", "-e", endpoint);
         assertThat(Json.parse(other.err()).get("code").asText()).isEqualTo("compare_failed");
         assertThat(Json.parse(other.out()).get("succeeded").asBoolean()).isFalse();
     }

@@ -64,23 +64,22 @@ class MainTest {
                     """
                     get a --consistency strong    | but was 'strong'
                     get a --timeout 0ms           | --timeout must be at least 1ms
-                    range --prefix a --from b     | cannot be combined with --from or --to
-                    range --from b --to a         | --from 'b' is not before --to 'a'
-                    cas a b                       | --if-absent
-                    cas a b --if-absent --if-version 1 | mutually exclusive
-                    cas a --if-absent             | specify either a VALUE
-                    cas a b --delete --if-absent  | or --delete
+                    get --prefix a --from b       | cannot be combined with --from or --to
+                    get --from b --to a           | --from 'b' is not before --to 'a'
+                    get                           | specify a KEY
+                    put a b --if-absent --if-version 1 | mutually exclusive
+                    del a --prefix --if-absent    | a condition is for one key
                     cluster                       | Missing required subcommand
                     cluster init                  | name it with --endpoints
-                    cluster add-learner 2         | '2' is not a member such as
-                    cluster promote               | Missing required parameter
+                    member add 2         | '2' is not a member such as
+                    member promote               | Missing required parameter
                     help lease gramt              | 'balsa lease' has no command 'gramt'
                     bench put --json              | Unknown option: '--json'
                     cluster watch --changes 0     | --changes must be at least 1
                     txn --if-value a b            | no operation given
                     txn --if-revision a b --delete a | then a number, not 'b'
                     role revoke-permission --from-key r | --from-key takes one KEY
-                    cas a b --if-version 0        | --if-version must be at least 1
+                    put a b --if-version 0        | --if-version must be at least 1
                     """)
     void anInvalidReadOrWriteContactsNoMember(String line, String message) {
         anInvalidCommandLineExitsWithTwoAndSaysWhy(line, message);

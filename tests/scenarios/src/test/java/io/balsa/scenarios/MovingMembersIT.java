@@ -39,11 +39,11 @@ class MovingMembersIT {
         var lost = cluster.member(3);
         lost.kill();
         cluster.awaitLeader();
-        balsa("cluster", "remove", "3");
+        balsa("member", "remove", "3");
 
         var replacement = cluster.add(4).usePeerPort(lost.peerPort());
         replacement.usePeers(initial).set("cluster.join", true).start();
-        balsa("cluster", "add-learner", "4=" + replacement.peerAddress(), "--promote");
+        balsa("member", "add", "4=" + replacement.peerAddress(), "--promote");
     }
 
     /// It learns of its removal from the others, and clients fail fast instead of timing out.
@@ -68,15 +68,15 @@ class MovingMembersIT {
                                 cluster.member(1).peerAddress(), cluster.member(4).peerAddress());
         moved.usePeerPort(FreePorts.one()).set("cluster.peers", peers).start();
 
-        cluster.awaitLog(moved, "balsa cluster move 2=" + moved.peerAddress());
-        balsa("cluster", "move", "2=" + moved.peerAddress());
+        cluster.awaitLog(moved, "balsa member move 2=" + moved.peerAddress());
+        balsa("member", "move", "2=" + moved.peerAddress());
         cluster.awaitLeader();
     }
 
     /// No member is left at a known address, so only the configuration says where the others are.
     private void moveAllMembers() throws Exception {
         var members = cluster.running();
-        var move = new ArrayList<>(List.of("cluster", "move"));
+        var move = new ArrayList<>(List.of("member", "move"));
         for (var member : members) {
             member.kill();
             move.add(member.id() + "=" + member.usePeerPort(FreePorts.one()).peerAddress());

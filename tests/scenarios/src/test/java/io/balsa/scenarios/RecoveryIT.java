@@ -97,7 +97,7 @@ class RecoveryIT {
         startAndFill(3);
         var last = cluster.member(1);
         for (var id : List.of(3, 2)) {
-            balsa("cluster", "remove", "" + id, "--force");
+            balsa("member", "remove", "" + id, "--force");
             cluster.member(id).kill();
         }
         stopAll();
@@ -165,7 +165,7 @@ class RecoveryIT {
         for (var id : List.of(2, 3)) {
             var added = cluster.add(id).usePeers(List.of(first)).set("cluster.join", true);
             added.start();
-            balsa("cluster", "add-learner", id + "=" + added.peerAddress(), "--promote");
+            balsa("member", "add", id + "=" + added.peerAddress(), "--promote");
         }
         first.kill();
         FileDisk.deleteDirectory(first.dataDirectory());

@@ -255,7 +255,7 @@ public final class StartupWarnings {
             return null;
         }
         return ("the cluster membership has this member at %s, but it now"
-                        + " advertises %s: run 'balsa cluster move %s=%s' if you have not"
+                        + " advertises %s: run 'balsa member move %s=%s' if you have not"
                         + " done so yet")
                 .formatted(there, here, self, here);
     }

@@ -59,7 +59,7 @@ function conditionalPut(key, value, kv) {
             success: [{request_put: {key: btoa(key), value: btoa(value), lease: kv?.lease ?? '0'}}],
             failure: [{request_range: {key: btoa(key)}}],
         },
-        balsa: `cas ${condition}${lease} ${quoted(key)} ${quoted(value)}`,
+        balsa: `put ${condition}${lease} ${quoted(key)} ${quoted(value)}`,
     };
 }
 

@@ -140,7 +140,7 @@ function DeleteKey({of, kv, onClose, onDone}) {
             compare: [{key: btoa(of), target: 'MOD', mod_revision: kv.mod_revision}],
             success: [{request_delete_range: {key: btoa(of)}}],
         },
-        balsa: `cas --if-revision ${kv.mod_revision} --delete ${quoted(of)}`,
+        balsa: `del --if-revision ${kv.mod_revision} ${quoted(of)}`,
     };
     const execute = async () => {
         const {succeeded} = await change(request.call, request.body);

@@ -17,7 +17,7 @@ function AddMember({onClose, onDone}) {
         call: 'cluster/member/add',
         body: {peerURLs: [`http://${address}`], isLearner},
         // The page cannot choose an id: it does not know those of removed members.
-        balsa: `cluster add-learner --no-wait${promotion} $NEW_ID=${quoted(ofText(address))}`,
+        balsa: `member add --no-wait${promotion} $NEW_ID=${quoted(ofText(address))}`,
     };
     return html`
         <${Change} title=${t('Add a member')} verb=${t('Add')} isReady=${/:\d+$/.test(address)} request=${request}
@@ -66,7 +66,7 @@ function actions({id, voter, state}, verdict) {
             verb: t('Promote'),
             title: t('Promote {0} to voter?', name),
             text: t('It will count towards the quorum. It must have caught up with the leader.'),
-            request: {call: 'cluster/member/promote', body: {ID: id}, balsa: `cluster promote ${id}`},
+            request: {call: 'cluster/member/promote', body: {ID: id}, balsa: `member promote ${id}`},
         });
     } else if (id !== verdict.leader && state === 'UP') {
         found.push({
@@ -83,7 +83,7 @@ function actions({id, voter, state}, verdict) {
             title: t('Remove {0} from the cluster {1}?', name, connection.cluster),
             text: t('Its id can never be reused. Stop its process afterwards. To restore the cluster size, add a new member.'),
             warning: state === 'UP' && t('This member is healthy.'),
-            request: {call: 'cluster/member/remove', body: {ID: id}, balsa: `cluster remove ${id}`},
+            request: {call: 'cluster/member/remove', body: {ID: id}, balsa: `member remove ${id}`},
         });
     }
     return found;

@@ -32,7 +32,7 @@ class PeerListWarningsTest {
                                 + " 2=h:3}, but the cluster membership is"
                                 + " {1=127.0.0.1:2380, 2=h:2}: the membership in the Raft"
                                 + " log is authoritative; change it with commands such as"
-                                + " 'balsa cluster move', not by editing configuration"
+                                + " 'balsa member move', not by editing configuration"
                                 + " files");
         assertThat(membershipMismatch(Map.of("cluster.peers", "2=h:2,3=h:3"), TWO))
                 .contains("3=h:3}");
@@ -55,7 +55,7 @@ class PeerListWarningsTest {
                 .isEqualTo(
                         "the cluster membership has this member at"
                                 + " 127.0.0.1:2380, but it now advertises 127.0.0.1:7: run"
-                                + " 'balsa cluster move 1=127.0.0.1:7' if you have not done"
+                                + " 'balsa member move 1=127.0.0.1:7' if you have not done"
                                 + " so yet");
         assertThat(StartupWarnings.move(ConfigReader.withoutFile(Map.of()), TWO)).isNull();
         assertThat(StartupWarnings.move(moved, Membership.NONE)).isNull();

@@ -9,19 +9,15 @@ import io.balsa.client.admin.AsyncMaintenance;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 import java.util.List;
 
 /// `balsa alarm`.
 @Command(name = "alarm", description = "Lists or disarms the alarms that make a cluster read-only.")
 public final class AlarmCommand {
-    @Spec private CommandSpec spec = CommandSpec.create();
-
     @Command(name = "list", description = "Lists the raised alarms.")
     void list(@Mixin ClientCommandOptions options) {
-        try (var client = options.openClient(spec.commandLine().getErr())) {
+        try (var client = options.openClient()) {
             print(client.maintenance("reading", AsyncMaintenance::alarms), options);
         }
     }
@@ -33,7 +29,7 @@ public final class AlarmCommand {
                 "Exits with 1, and lists them, if their cause persists."
             })
     void disarm(@Mixin ClientCommandOptions options) {
-        try (var client = options.openClient(spec.commandLine().getErr())) {
+        try (var client = options.openClient()) {
             for (var alarm : client.maintenance("reading", AsyncMaintenance::alarms)) {
                 client.maintenance("disarming", maintenance -> maintenance.disarm(alarm));
             }

@@ -1,10 +1,10 @@
 package io.balsa.cli.auth;
 
-import io.balsa.cli.auth.UserCommand.UserChange;
+import static io.balsa.cli.auth.UserCommand.change;
+
 import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.Terminal;
 import io.balsa.client.Bytes;
@@ -14,18 +14,14 @@ import io.balsa.client.users.Permission;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.util.Locale;
 
 /// `balsa role`.
 @Command(name = "role", description = "Manages roles: sets of permissions for users.")
 public final class RoleCommand {
-    @Spec private CommandSpec spec = CommandSpec.create();
-
     /// A role and the key range of a permission.
     static final class RoleAndKeys {
         @Parameters(index = "0", paramLabel = "ROLE")
@@ -68,21 +64,19 @@ public final class RoleCommand {
     }
 
     @Command(name = "add", description = "Adds a role without permissions.")
-    int add(@Parameters(paramLabel = "ROLE") String role, @Mixin ClientCommandOptions options) {
-        UserChange change = users -> users.addRole(role);
-        return change.execute(spec, options, "role %s added".formatted(role));
+    void add(@Parameters(paramLabel = "ROLE") String role, @Mixin ClientCommandOptions options) {
+        change(options, users -> users.addRole(role), "role %s added".formatted(role));
     }
 
     @Command(name = "delete", description = "Deletes a role and revokes it from all users.")
-    int delete(@Parameters(paramLabel = "ROLE") String role, @Mixin ClientCommandOptions options) {
-        UserChange change = users -> users.deleteRole(role);
-        return change.execute(spec, options, "role %s deleted".formatted(role));
+    void delete(@Parameters(paramLabel = "ROLE") String role, @Mixin ClientCommandOptions options) {
+        change(options, users -> users.deleteRole(role), "role %s deleted".formatted(role));
     }
 
     @Command(
             name = "grant-permission",
             description = "Grants a role read, write or readwrite access to a key range.")
-    int grant(
+    void grant(
             @Mixin RoleAndKeys what,
             @Option(
                             names = "--access",
@@ -93,8 +87,10 @@ public final class RoleCommand {
         var role = what.role;
         var range = what.range();
         var type = type(access);
-        UserChange change = users -> users.grant(role, type, range);
-        return change.execute(spec, options, "%s may %s %s".formatted(role, access, text(range)));
+        change(
+                options,
+                users -> users.grant(role, type, range),
+                "%s may %s %s".formatted(role, access, text(range)));
     }
 
     private static Permission.Type type(String access) {
@@ -109,17 +105,18 @@ public final class RoleCommand {
     @Command(
             name = "revoke-permission",
             description = "Revokes a role's permission for exactly this key range.")
-    int revoke(@Mixin RoleAndKeys what, @Mixin ClientCommandOptions options) {
+    void revoke(@Mixin RoleAndKeys what, @Mixin ClientCommandOptions options) {
         var role = what.role;
         var range = what.range();
-        UserChange change = users -> users.revoke(role, range);
-        return change.execute(
-                spec, options, "revoked the permission of %s for %s".formatted(role, text(range)));
+        change(
+                options,
+                users -> users.revoke(role, range),
+                "revoked the permission of %s for %s".formatted(role, text(range)));
     }
 
     @Command(name = "get", description = "Shows the permissions of a role.")
-    int get(@Parameters(paramLabel = "ROLE") String role, @Mixin ClientCommandOptions options) {
-        try (var client = options.openClient(spec.commandLine().getErr())) {
+    void get(@Parameters(paramLabel = "ROLE") String role, @Mixin ClientCommandOptions options) {
+        try (var client = options.openClient()) {
             var json = Json.object();
             var permissions = json.putArray("permissions");
             var text = new StringBuilder();
@@ -131,13 +128,12 @@ public final class RoleCommand {
                 text.append("%-9s %s\n".formatted(access, text(permission.keys())));
             }
             options.print(json, text.toString());
-            return ExitCode.OK;
         }
     }
 
     @Command(name = "list", description = "Lists all roles, one per line.")
-    int list(@Mixin ClientCommandOptions options) {
-        return UserCommand.show(spec, options, "roles", AsyncUsers::roles);
+    void list(@Mixin ClientCommandOptions options) {
+        UserCommand.show(options, "roles", AsyncUsers::roles);
     }
 
     private static String text(KeyRange keys) {

@@ -3,14 +3,15 @@ package io.balsa.cli.cluster;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.balsa.cli.cluster.ClusterStatus.Report;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.Json;
-import io.balsa.cli.terminal.OutputOption.OutputFormat;
+import io.balsa.cli.terminal.OutputOption;
 import io.balsa.client.Endpoint;
 import io.balsa.client.admin.MemberStatus;
 
-import java.io.PrintWriter;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -28,8 +29,7 @@ final class ClusterStatusWatcher {
     private static final Executor LATER = CompletableFuture.delayedExecutor(1, SECONDS);
 
     private final CommandLineClient client;
-    private final OutputFormat output;
-    private final PrintWriter out;
+    private final OutputOption output;
 
     /// The latest status of each member that is not shown yet, and the last one shown.
     private final Map<Endpoint, Report> pending = new LinkedHashMap<>();
@@ -38,19 +38,18 @@ final class ClusterStatusWatcher {
 
     private record Shown(Report report, long nanos) {}
 
-    ClusterStatusWatcher(CommandLineClient client, OutputFormat output, PrintWriter out) {
+    ClusterStatusWatcher(CommandLineClient client, OutputOption output) {
         this.client = client;
         this.output = output;
-        this.out = out;
     }
 
     /// Prints this many lines, or fewer if the output is closed.
     void show(long lines) throws InterruptedException {
         client.endpoints().forEach(this::follow);
-        for (var left = lines; left > 0 && !out.checkError(); left--) {
-            out.print(line(next()));
+        for (var left = lines; left > 0 && !output.isClosed(); left--) {
+            var report = next();
+            output.printLine(json(report), text(report));
         }
-        out.flush();
     }
 
     private void follow(Endpoint endpoint) {
@@ -127,10 +126,6 @@ final class ClusterStatusWatcher {
         };
     }
 
-    private String line(Report report) {
-        return output == OutputFormat.JSON ? json(report) : text(report);
-    }
-
     private static String text(Report report) {
         var time = LocalTime.now(ZoneId.systemDefault()).format(TIME);
         return switch (report) {
@@ -138,7 +133,7 @@ final class ClusterStatusWatcher {
                     String.format(
                             Locale.ROOT,
                             "%s  %-21s  member %-3d %-12s  leader %-4s  term %-5d commit %-8d"
-                                    + " applied %-8d voters %s%s%n",
+                                    + " applied %-8d voters %s%s",
                             time,
                             endpoint,
                             status.self().id(),
@@ -151,7 +146,7 @@ final class ClusterStatusWatcher {
                                     MembershipFormatter.voters(status.membership())),
                             learners(status));
             case Report.Unreachable(var endpoint, var reason) ->
-                    String.format(Locale.ROOT, "%s  %-21s  %s%n", time, endpoint, reason);
+                    String.format(Locale.ROOT, "%s  %-21s  %s", time, endpoint, reason);
         };
     }
 
@@ -160,7 +155,7 @@ final class ClusterStatusWatcher {
         return learners.isEmpty() ? "" : "  learners " + MembershipFormatter.list(learners);
     }
 
-    private static String json(Report report) {
+    private static ObjectNode json(Report report) {
         var json = Json.object().put("endpoint", report.endpoint().toString());
         json.put("unix_ms", System.currentTimeMillis());
         switch (report) {
@@ -180,6 +175,6 @@ final class ClusterStatusWatcher {
             }
             case Report.Unreachable(_, var reason) -> json.put("unreachable", reason);
         }
-        return json + "\n";
+        return json;
     }
 }

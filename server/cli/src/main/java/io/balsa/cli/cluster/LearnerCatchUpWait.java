@@ -120,7 +120,7 @@ final class LearnerCatchUpWait {
                         """
                         It keeps catching up in the background. If it makes no progress, check its
                         log and its settings cluster.join and cluster.peers.
-                        'balsa cluster status' shows its progress.\
+                        'balsa status' shows its progress.\
                         """);
     }
 }

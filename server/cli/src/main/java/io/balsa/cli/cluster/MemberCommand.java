@@ -2,41 +2,29 @@ package io.balsa.cli.cluster;
 
 import io.balsa.cli.cluster.MemberIds.MemberAddressConverter;
 import io.balsa.cli.member.ClientCommandOptions;
+import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.DurationConverter;
-import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
-import io.balsa.cli.terminal.OutputOption.OutputFormat;
 import io.balsa.cli.terminal.Table;
 import io.balsa.client.admin.AsyncMaintenance;
 import io.balsa.client.admin.MemberAddress;
+import io.balsa.client.admin.Membership;
 import io.balsa.client.admin.Promotion;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 
-/// `balsa member`: the membership changes of `balsa cluster`, under etcdctl's names.
-@Command(
-        name = "member",
-        description = "Lists, adds, promotes and removes members.",
-        subcommands = {
-            MemberCommand.AddLearnerCommand.class,
-            MemberCommand.PromoteCommand.class,
-            MemberCommand.RemoveCommand.class
-        })
+/// `balsa member`.
+@Command(name = "member", description = "Lists, adds, promotes, moves and removes members.")
 public final class MemberCommand {
-    @Spec private CommandSpec spec = CommandSpec.create();
-
     @Command(name = "list", description = "Lists the members with their names and URLs.")
     void list(@Mixin ClientCommandOptions options) {
-        try (var client = options.openClient(spec.commandLine().getErr())) {
+        try (var client = options.openClient()) {
             var json = Json.object();
             var all = json.putArray("members");
             var table = new Table("member", "name", "type", "peer URLs", "client URLs");
@@ -56,29 +44,102 @@ public final class MemberCommand {
         }
     }
 
-    /// `balsa cluster add-learner`.
     @Command(
-            name = "add-learner",
-            aliases = "add",
+            name = "add",
             description = {
                 "Adds a learner (a non-voting member) and waits until it has caught up.",
                 "If the member is already a learner, updates its address."
             })
-    public static final class AddLearnerCommand implements Callable<Integer> {
-        @Spec private CommandSpec spec = CommandSpec.create();
+    void add(
+            @Parameters(
+                            paramLabel = "ID=HOST:PORT",
+                            converter = MemberAddressConverter.class,
+                            description = "The member's id and peer address.")
+                    MemberAddress member,
+            @Option(
+                            names = "--promote",
+                            description = "Promote it to voter as soon as it has caught up.")
+                    boolean isPromoted,
+            @Mixin CatchUpOptions catchUp,
+            @Mixin ClientCommandOptions options) {
+        try (var client = options.openClient()) {
+            var promotion = isPromoted ? Promotion.AUTOMATIC : Promotion.MANUAL;
+            var added = client.admin("adding", admin -> admin.addLearner(member, promotion));
+            MembershipFormatter.print(
+                    catchUp.await(client, added, member.id(), isPromoted), options);
+        }
+    }
 
-        @Parameters(
-                paramLabel = "ID=HOST:PORT",
-                converter = MemberAddressConverter.class,
-                description = "The member's id and peer address.")
-        private MemberAddress member = MemberAddress.of(0);
+    @Command(
+            name = "promote",
+            description = "Promotes learners to voters once they have caught up.")
+    void promote(
+            @Parameters(arity = "1..*", paramLabel = MemberIds.LABEL, description = "Learners.")
+                    List<String> learners,
+            @Mixin ClientCommandOptions options) {
+        try (var client = options.openClient()) {
+            var ids = MemberIds.of(client, learners);
+            MembershipChangeChecks.promotion(
+                    client, MembershipChangeChecks.poll(client, options.timeout()), ids);
+            MembershipFormatter.print(
+                    client.admin("promoting", admin -> admin.promote(ids)), options);
+        }
+    }
 
-        @Option(
-                names = "--promote",
-                description = "Promote it to voter as soon as it has caught up.")
-        private boolean isPromoted;
+    @Command(
+            name = "move",
+            description = {
+                "Updates the peer addresses of members, and waits until they respond there.",
+                "First restart them at the new addresses with their data; they keep their ids."
+            })
+    void move(
+            @Parameters(
+                            arity = "1..*",
+                            paramLabel = "ID=HOST:PORT",
+                            converter = MemberAddressConverter.class,
+                            description = "Members with their new addresses.")
+                    List<MemberAddress> members,
+            @Mixin CatchUpOptions catchUp,
+            @Mixin ClientCommandOptions options) {
+        try (var client = options.openClient()) {
+            var membership = client.admin("moving", admin -> admin.move(members));
+            for (var member : members) {
+                membership = catchUp.await(client, membership, member.id(), false);
+            }
+            MembershipFormatter.print(membership, options);
+        }
+    }
 
-        @Option(names = "--no-wait", description = "Do not wait for it to catch up.")
+    @Command(
+            name = "remove",
+            description = {
+                "Removes voters or learners permanently: their ids are never reused.",
+                "A removed leader transfers leadership first. Stop the processes afterwards."
+            })
+    void remove(
+            @Parameters(arity = "1..*", paramLabel = MemberIds.LABEL, description = "Members.")
+                    List<String> members,
+            @Option(
+                            names = "--force",
+                            description =
+                                    "If the remaining voters have no quorum, wait for"
+                                            + " one"
+                                            + " instead of failing.")
+                    boolean isForced,
+            @Mixin ClientCommandOptions options) {
+        try (var client = options.openClient()) {
+            var ids = MemberIds.of(client, members);
+            var membership =
+                    client.admin(
+                            "removing",
+                            admin -> isForced ? admin.removeWhenSafe(ids) : admin.remove(ids));
+            MembershipFormatter.print(membership, options);
+        }
+    }
+
+    /// Whether and how long to wait for members that a command has added or moved.
+    static final class CatchUpOptions {
+        @Option(names = "--no-wait", description = "Do not wait for the member to catch up.")
         private boolean isNoWait;
 
         @Option(
@@ -86,99 +147,13 @@ public final class MemberCommand {
                 defaultValue = "60s",
                 converter = DurationConverter.class,
                 paramLabel = "DURATION",
-                description = "How long to wait for it to catch up (default: ${DEFAULT-VALUE}).")
-        private Duration catchUpTimeout = Duration.ZERO;
-
-        @Mixin private ClientCommandOptions options = new ClientCommandOptions();
-
-        @Override
-        public Integer call() {
-            var command = spec.commandLine();
-            try (var client = options.openClient(command.getErr())) {
-                var promotion = isPromoted ? Promotion.AUTOMATIC : Promotion.MANUAL;
-                var membership =
-                        client.admin("adding", admin -> admin.addLearner(member, promotion));
-                if (!isNoWait) {
-                    var catchUp = new LearnerCatchUpWait(client, member.id(), isPromoted);
-                    membership = catchUp.await(catchUpTimeout);
-                }
-                command.getOut()
-                        .print(
-                                MembershipFormatter.membership(
-                                        membership, options.output(OutputFormat.TABLE)));
-                command.getOut().flush();
-                return ExitCode.OK;
-            }
-        }
-    }
-
-    /// `balsa cluster promote`.
-    @Command(
-            name = "promote",
-            description = "Promotes learners to voters once they have caught up.")
-    public static final class PromoteCommand implements Callable<Integer> {
-        @Spec private CommandSpec spec = CommandSpec.create();
-
-        @Parameters(arity = "1..*", paramLabel = MemberIds.LABEL, description = "Learners.")
-        private List<String> learners = List.of();
-
-        @Mixin private ClientCommandOptions options = new ClientCommandOptions();
-
-        @Override
-        public Integer call() {
-            var command = spec.commandLine();
-            try (var client = options.openClient(command.getErr())) {
-                var ids = MemberIds.of(client, learners);
-                MembershipChangeChecks.promotion(
-                        client, MembershipChangeChecks.poll(client, options.timeout()), ids);
-                var membership = client.admin("promoting", admin -> admin.promote(ids));
-                command.getOut()
-                        .print(
-                                MembershipFormatter.membership(
-                                        membership, options.output(OutputFormat.TABLE)));
-                command.getOut().flush();
-                return ExitCode.OK;
-            }
-        }
-    }
-
-    /// `balsa cluster remove`.
-    @Command(
-            name = "remove",
-            description = {
-                "Removes voters or learners permanently: their ids are never reused.",
-                "A removed leader transfers leadership first. Stop the processes afterwards."
-            })
-    public static final class RemoveCommand implements Callable<Integer> {
-        @Spec private CommandSpec spec = CommandSpec.create();
-
-        @Parameters(arity = "1..*", paramLabel = MemberIds.LABEL, description = "Members.")
-        private List<String> members = List.of();
-
-        @Option(
-                names = "--force",
                 description =
-                        "If the remaining voters have no quorum, wait for one instead of failing.")
-        private boolean isForced;
+                        "How long to wait for a member to catch up (default: ${DEFAULT-VALUE}).")
+        private Duration timeout = Duration.ZERO;
 
-        @Mixin private ClientCommandOptions options = new ClientCommandOptions();
-
-        @Override
-        public Integer call() {
-            var command = spec.commandLine();
-            try (var client = options.openClient(command.getErr())) {
-                var ids = MemberIds.of(client, members);
-                var membership =
-                        client.admin(
-                                "removing",
-                                admin -> isForced ? admin.removeWhenSafe(ids) : admin.remove(ids));
-                command.getOut()
-                        .print(
-                                MembershipFormatter.membership(
-                                        membership, options.output(OutputFormat.TABLE)));
-                command.getOut().flush();
-                return ExitCode.OK;
-            }
+        /// The membership after the wait.
+        Membership await(CommandLineClient client, Membership changed, long id, boolean isToVote) {
+            return isNoWait ? changed : new LearnerCatchUpWait(client, id, isToVote).await(timeout);
         }
     }
 }

@@ -73,7 +73,7 @@ final class MembershipChangeChecks {
             throw CommandLineFailure.failed(
                             "member %d is a learner, and only a voter can become leader."
                                     .formatted(id))
-                    .hint("Promote it with 'balsa cluster promote %d'.".formatted(id));
+                    .hint("Promote it with 'balsa member promote %d'.".formatted(id));
         }
         if (target.isPresent()) {
             checkReachable(client, clusterStatus, id, "become leader");
@@ -85,7 +85,7 @@ final class MembershipChangeChecks {
                 .hint(
                         """
                         A majority of the voters must be up and able to reach each other.
-                        Check the members with 'balsa cluster status'.\
+                        Check the members with 'balsa status'.\
                         """);
     }
 
@@ -100,7 +100,7 @@ final class MembershipChangeChecks {
                                 ("the leader has had no recent contact with member %d, so it"
                                                 + " cannot %s.")
                                         .formatted(id, goal))
-                        .hint("Start it, and check that it responds in 'balsa cluster status'.");
+                        .hint("Start it, and check that it responds in 'balsa status'.");
             }
         }
     }

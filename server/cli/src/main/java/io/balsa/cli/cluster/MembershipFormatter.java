@@ -2,8 +2,8 @@ package io.balsa.cli.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.Json;
-import io.balsa.cli.terminal.OutputOption.OutputFormat;
 import io.balsa.cli.terminal.Table;
 import io.balsa.client.admin.Follower;
 import io.balsa.client.admin.Member;
@@ -12,6 +12,7 @@ import io.balsa.client.admin.MemberStatus.Role;
 import io.balsa.client.admin.Membership;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -33,20 +34,12 @@ final class MembershipFormatter {
     }
 
     static String disk(DiskState disk) {
-        return switch (disk) {
-            case WRITABLE -> "writable";
-            case FULL -> "full";
-            case STALLED -> "stalled";
-            case UNKNOWN -> "unknown";
-        };
+        return disk.name().toLowerCase(Locale.ROOT);
     }
 
-    /// The membership after a change.
-    static String membership(Membership membership, OutputFormat output) {
-        return switch (output) {
-            case SIMPLE, TABLE -> members(membership, 0);
-            case JSON -> Json.text(json(membership)) + "\n";
-        };
+    /// Prints the membership after a change.
+    static void print(Membership membership, ClientCommandOptions options) {
+        options.print(json(membership), members(membership, 0));
     }
 
     /// One row for each member.

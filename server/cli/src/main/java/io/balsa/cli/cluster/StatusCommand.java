@@ -17,13 +17,11 @@ import io.balsa.client.admin.MemberStatus.DiskState;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/// `balsa status`, and the same under `balsa cluster`.
+/// `balsa status`.
 @Command(
         name = "status",
         description = {
@@ -33,13 +31,11 @@ import java.util.concurrent.Callable;
         })
 public final class StatusCommand implements Callable<Integer> {
 
-    @Spec private CommandSpec spec = CommandSpec.create();
-
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();
 
     @Override
     public Integer call() {
-        try (var client = options.openClient(spec.commandLine().getErr())) {
+        try (var client = options.openClient()) {
             var clusterStatus = query(client);
             while (clusterStatus.statuses().isEmpty() && client.pauseBeforeRetry()) {
                 clusterStatus = query(client);

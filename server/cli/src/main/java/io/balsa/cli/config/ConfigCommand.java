@@ -6,7 +6,6 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.OutputOption;
-import io.balsa.cli.terminal.OutputOption.OutputFormat;
 import io.balsa.cli.terminal.Table;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
@@ -18,10 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,11 +41,9 @@ public final class ConfigCommand {
             description = {
                 "Validates a member's configuration and shows each value with its source.",
                 "Takes the options of serve, but starts nothing. Prints errors one per line,",
-                "and exits with 2 if there are any. With -o simple, it prints the values as TOML."
+                "and exits with 2 if there are any."
             })
     public static final class CheckCommand implements Callable<Integer> {
-        @Spec private CommandSpec spec = CommandSpec.create();
-
         @Parameters(
                 index = "0",
                 arity = "0..1",
@@ -65,6 +60,9 @@ public final class ConfigCommand {
                 description = "Print only errors.")
         private boolean isQuiet;
 
+        @Option(names = "--toml", description = "Print the values as TOML.")
+        private boolean isToml;
+
         @Override
         public Integer call() {
             try {
@@ -74,14 +72,7 @@ public final class ConfigCommand {
                     return ExitCode.OK;
                 }
                 var settings = config.effective();
-                var out = spec.commandLine().getOut();
-                out.print(
-                        switch (output.format(OutputFormat.TABLE)) {
-                            case SIMPLE -> toml(settings);
-                            case TABLE -> table(settings);
-                            case JSON -> Json.text(json(settings)) + "\n";
-                        });
-                out.flush();
+                output.print(json(settings), isToml ? toml(settings) : table(settings));
                 return ExitCode.OK;
             } catch (ConfigException | IOException failure) {
                 throw CommandLineFailure.usage(String.valueOf(failure.getMessage()));

@@ -10,7 +10,6 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.OutputOption;
-import io.balsa.cli.terminal.OutputOption.OutputFormat;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.cli.terminal.Table;
 import io.balsa.kv.store.codec.CommandReader;
@@ -61,7 +60,6 @@ import java.util.concurrent.atomic.AtomicLong;
 /// `balsa data`.
 @Command(
         name = "data",
-        aliases = "log",
         description = "Verifies, inspects and salvages the data directory of a stopped member.",
         subcommands = DataCommand.SalvageCommand.class)
 public final class DataCommand {
@@ -301,9 +299,7 @@ public final class DataCommand {
         return progress().during(() -> read.step("reading the log"), () -> disks.stores(read));
     }
 
-    @Command(
-            aliases = "inspect",
-            description = "Prints the entries of a member's log: index, term and command.")
+    @Command(description = "Prints the entries of a member's log: index, term and command.")
     int log(
             @Parameters(paramLabel = "DIR", description = "The data directory.") Path directory,
             @Option(
@@ -495,7 +491,7 @@ public final class DataCommand {
             var command = spec.commandLine();
             try {
                 SnapshotSummary.save(paths.getLast(), this::writeWithProgress, command.getErr())
-                        .print(command.getOut(), output.format(OutputFormat.SIMPLE));
+                        .print(output);
                 missing.forEach(
                         line -> command.getErr().println("missing: " + TerminalSafeText.of(line)));
                 return ExitCode.OK;

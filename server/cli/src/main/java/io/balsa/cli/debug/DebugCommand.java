@@ -17,7 +17,6 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
-import io.balsa.cli.terminal.OutputOption.OutputFormat;
 import io.balsa.cli.terminal.Table;
 import io.balsa.client.AdminToken;
 import io.balsa.client.ClientOptions;
@@ -43,9 +42,7 @@ import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.net.URI;
@@ -83,8 +80,6 @@ import java.util.zip.ZipOutputStream;
             "Exits with 0 if at least one member has sent its diagnostics."
         })
 public final class DebugCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
-
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();
 
     @Option(
@@ -216,20 +211,15 @@ public final class DebugCommand implements Callable<Integer> {
     }
 
     private int print(Path archive, List<MemberReport> reports) {
-        var out = spec.commandLine().getOut();
-        if (options.output(OutputFormat.TABLE) == OutputFormat.JSON) {
-            var json = Json.object().put("file", archive.toString());
-            var members = json.putArray("members");
-            reports.forEach(report ->
-                    members.addObject()
-                            .put("endpoint", report.address())
-                            .put("member", report.member())
-                            .put("problem", report.problem()));
-            out.println(Json.text(json));
-        } else {
-            out.printf("%s%nwrote %s%n", table(reports), archive);
+        var json = Json.object().put("file", archive.toString());
+        var members = json.putArray("members");
+        for (var report : reports) {
+            members.addObject()
+                    .put("endpoint", report.address())
+                    .put("member", report.member())
+                    .put("problem", report.problem());
         }
-        out.flush();
+        options.print(json, "%s%nwrote %s%n".formatted(table(reports), archive));
         if (reports.stream().noneMatch(MemberReport::hasDiagnostics)) {
             throw CommandLineFailure.failed("the archive has only what any client may read")
                     .hint("Authenticate as root with --tls-dir, --admin-token-file or --user.");

@@ -5,7 +5,6 @@ import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.PointInTime;
 import io.balsa.client.Bytes;
@@ -15,12 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-
-import java.util.concurrent.Callable;
 
 /// `balsa export PREFIX`.
 @Command(
@@ -30,9 +25,7 @@ import java.util.concurrent.Callable;
             "Each line has key and value, or key_base64 or value_base64 for binary data.",
             "All keys are read at one revision."
         })
-public final class ExportCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
-
+public final class ExportCommand implements Runnable {
     @Parameters(paramLabel = "PREFIX", description = "The prefix; '' for all keys.")
     private String prefix = "";
 
@@ -52,10 +45,9 @@ public final class ExportCommand implements Callable<Integer> {
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();
 
     @Override
-    public Integer call() {
+    public void run() {
         var bytes = KeyValueArguments.text("PREFIX", prefix);
-        var command = spec.commandLine();
-        try (var client = options.openClient(command.getErr())) {
+        try (var client = options.openClient()) {
             var state = read(client, bytes);
             var range = state.keyValues();
             var exported = 0L;
@@ -69,8 +61,8 @@ public final class ExportCommand implements Callable<Integer> {
                 var line = Json.object();
                 PrintableBytes.put(line, "key", keyValue.key());
                 PrintableBytes.put(line, "value", keyValue.value());
-                command.getOut().println(line);
-                if (command.getOut().checkError() || System.out.checkError()) {
+                options.output().printLine(line, line.toString());
+                if (options.output().isClosed() || System.out.checkError()) {
                     throw CommandLineFailure.failed(
                             "cannot write to standard output: the export is incomplete");
                 }
@@ -80,11 +72,11 @@ public final class ExportCommand implements Callable<Integer> {
                     skipped == 0
                             ? ""
                             : "; skipped for their lease: %d (see --leased)".formatted(skipped);
-            command.getErr()
+            options.output()
+                    .err()
                     .printf(
                             "keys exported at revision %d: %d%s%n",
                             state.revision(), exported, omitted);
-            return ExitCode.OK;
         }
     }
 

@@ -2,17 +2,16 @@ package io.balsa.cli.history;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.balsa.cli.keys.GetCommand.ConsistencyOption;
 import io.balsa.cli.keys.KeyValueFormatter;
 import io.balsa.cli.keys.KeyValueFormatter.Part;
 import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
 import io.balsa.cli.keys.PutCommand.KeyValueArguments;
-import io.balsa.cli.keys.RangeCommand.ConsistencyOption;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
-import io.balsa.cli.terminal.OutputOption.OutputFormat;
 import io.balsa.cli.terminal.Table;
 import io.balsa.client.Consistency;
 import io.balsa.client.FailureReason;
@@ -24,10 +23,8 @@ import io.balsa.client.WatchQuery;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -45,8 +42,6 @@ import java.util.concurrent.Callable;
         })
 public final class HistoryCommand implements Callable<Integer> {
     private static final int LIMIT_MAX = 1_000;
-
-    @Spec private CommandSpec spec = CommandSpec.create();
 
     @Parameters(paramLabel = "KEY", description = "The key; with --prefix, the prefix.")
     private String key = "";
@@ -74,8 +69,7 @@ public final class HistoryCommand implements Callable<Integer> {
         if (isPrefix && level == Consistency.LOCAL) {
             throw CommandLineFailure.usage("--consistency local is for one key: omit --prefix");
         }
-        var command = spec.commandLine();
-        try (var client = options.openClient(command.getErr())) {
+        try (var client = options.openClient()) {
             var history =
                     isPrefix
                             ? new PrefixHistory(client, KeyRange.startingWith(bytes))
@@ -87,7 +81,7 @@ public final class HistoryCommand implements Callable<Integer> {
                         "'%s' has no changes since the last compaction".formatted(key));
             }
             if (history.more() && !options.output().isJson()) {
-                command.getErr().println("and earlier ones: raise --limit (1,000 at most)");
+                options.output().err().println("and earlier ones: raise --limit (1,000 at most)");
             }
             return ExitCode.OK;
         }
@@ -113,8 +107,7 @@ public final class HistoryCommand implements Callable<Integer> {
                     .append('\n');
             put(changes.addObject(), change, created);
         }
-        var isTable = options.output(OutputFormat.SIMPLE) == OutputFormat.TABLE;
-        options.print(json, isTable ? table.text() : lines.toString());
+        options.print(json, options.output().isTable() ? table.text() : lines.toString());
     }
 
     private static void put(ObjectNode json, KeyValue change, ClusterTimes.Interval created) {

@@ -17,10 +17,8 @@ import io.balsa.client.KeyValue;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -47,8 +45,6 @@ public final class ImportCommand implements Callable<Integer> {
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-    @Spec private CommandSpec spec = CommandSpec.create();
-
     @Parameters(paramLabel = "FILE", description = "JSON lines; - reads standard input.")
     private Path file = Path.of("");
 
@@ -74,7 +70,7 @@ public final class ImportCommand implements Callable<Integer> {
         if (rename.size() != 2) {
             throw CommandLineFailure.usage("--rename may be given only once");
         }
-        try (var client = options.openClient(spec.commandLine().getErr());
+        try (var client = options.openClient();
                 var lines = open()) {
             var writer = new BatchWriter(client, write -> onExisting(client, write));
             var number = 1L;

@@ -24,10 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,8 +50,6 @@ public final class RevertCommand implements Callable<Integer> {
     private static final int PREVIEW_MAX = 50;
 
     private static final int VALUE_CHARACTERS_MAX = 60;
-
-    @Spec private CommandSpec spec = CommandSpec.create();
 
     @Parameters(paramLabel = "PREFIX", description = "The prefix; '' for all keys.")
     private String prefix = "";
@@ -88,7 +84,7 @@ public final class RevertCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var bytes = KeyValueArguments.text("PREFIX", prefix);
-        try (var client = options.openClient(spec.commandLine().getErr())) {
+        try (var client = options.openClient()) {
             var past =
                     PastKeys.inHistory(client, bytes, point)
                             .orElseGet(() -> inBackup(client, bytes));
@@ -119,7 +115,7 @@ public final class RevertCommand implements Callable<Integer> {
         }
         var backup = new BackupSource(backupUrl, keyFile);
         long cluster = client.maintenance("reading", AsyncMaintenance::clusterId);
-        return PastKeys.inBackup(backup, cluster, bytes, point, spec.commandLine().getErr());
+        return PastKeys.inBackup(backup, cluster, bytes, point, options.output().err());
     }
 
     private static boolean isLive(CommandLineClient client, long lease) {

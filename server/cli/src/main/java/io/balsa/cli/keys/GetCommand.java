@@ -2,97 +2,176 @@ package io.balsa.cli.keys;
 
 import io.balsa.cli.keys.KeyValueFormatter.Part;
 import io.balsa.cli.keys.PutCommand.KeyValueArguments;
-import io.balsa.cli.keys.RangeCommand.ConsistencyOption;
-import io.balsa.cli.keys.RangeCommand.LimitOption;
-import io.balsa.cli.keys.RangeCommand.RevisionOption;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.OutputOption.OutputFormat;
-import io.balsa.client.Bytes;
+import io.balsa.cli.terminal.Json;
+import io.balsa.client.Consistency;
 import io.balsa.client.KeyRange;
-import io.balsa.client.KvResponse;
 import io.balsa.client.RangeQuery;
+import io.balsa.client.RangeQuery.Content;
 
-import picocli.CommandLine;
+import org.jspecify.annotations.Nullable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
-import java.util.concurrent.Callable;
+import java.util.List;
 
 /// `balsa get KEY`.
 @Command(
         name = "get",
         description = {
-            "Reads a key, or all keys with a prefix. Exits with 1 if there is none.",
-            "Prints the value; with --prefix, one tab-separated key and value per line."
+            "Reads a key, or a range of keys at one revision. Exits with 1 if there is none.",
+            "Prints the value; for a range, one tab-separated key and value per line."
         })
-public final class GetCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
-
-    @Parameters(paramLabel = "KEY", description = "The key; with --prefix, the prefix.")
-    private String key = "";
+public final class GetCommand implements Runnable {
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "KEY",
+            description = "The key; with --prefix, the prefix (default: all keys).")
+    private @Nullable String key;
 
     @Option(names = "--prefix", description = "Read all keys that start with KEY, in order.")
     private boolean isPrefix;
+
+    @Option(names = "--from", paramLabel = "KEY", description = "Start of a range, inclusive.")
+    private @Nullable String from;
+
+    @Option(names = "--to", paramLabel = "KEY", description = "End of a range, exclusive.")
+    private @Nullable String to;
+
+    @Option(
+            names = "--limit",
+            paramLabel = "COUNT",
+            description = "Maximum number of keys (default: all).")
+    private @Nullable Integer limit;
+
+    @Option(
+            names = "--revision",
+            paramLabel = "REVISION",
+            description = "Read at this revision (default: the latest).")
+    private @Nullable Long revision;
+
+    @Option(names = "--keys-only", description = "Print only the keys.")
+    private boolean isKeysOnly;
+
+    @Option(names = "--count-only", description = "Print only the number of keys.")
+    private boolean isCountOnly;
 
     @Option(
             names = "--raw",
             description = "Print only the raw bytes of the value, without a newline.")
     private boolean isRaw;
 
-    @Mixin private LimitOption limit = new LimitOption();
-
-    @Mixin private RevisionOption revision = new RevisionOption();
-
     @Mixin private ConsistencyOption consistency = new ConsistencyOption();
 
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();
 
     @Override
-    public Integer call() {
-        if (isRaw && (isPrefix || options.output(OutputFormat.SIMPLE) != OutputFormat.SIMPLE)) {
+    public void run() {
+        var range = keys();
+        var content = isCountOnly ? Content.COUNT : isKeysOnly ? Content.KEYS : Content.KEY_VALUES;
+        var isOneValue = key != null && !isPrefix && content == Content.KEY_VALUES;
+        var output = options.output();
+        if (isRaw && (!isOneValue || output.isJson() || output.isTable())) {
             throw CommandLineFailure.usage(
                     "--raw is for the value of one key: omit --prefix and -o");
         }
-        var bytes = isPrefix ? KeyValueArguments.text("KEY", key) : KeyValueArguments.key(key);
         var query =
-                RangeQuery.of(isPrefix ? KeyRange.startingWith(bytes) : KeyRange.of(bytes))
-                        .limit(limit.limit())
-                        .at(revision.revision())
+                RangeQuery.of(range)
+                        .limit((int) positiveOrZero("--limit", limit))
+                        .at(positiveOrZero("--revision", revision))
+                        .with(content)
                         .with(consistency.consistency());
-        var command = spec.commandLine();
-        try (var client = options.openClient(command.getErr())) {
+        try (var client = options.openClient()) {
             var page = client.read(query.consistency(), keys -> keys.range(query));
-            print(page, command);
-            if (page.count() == 0) {
-                throw KeyValueFormatter.none(key, isPrefix);
+            if (isRaw) { // Bypasses the text writer, because the value is binary.
+                page.keyValues().forEach(each -> System.out.writeBytes(each.value().toArray()));
+                System.out.flush();
+            } else if (isCountOnly) {
+                var json = Json.object().put("revision", page.origin().revision());
+                output.print(json.put("count", page.count()), page.count() + "\n");
+            } else {
+                KeyValueFormatter.print(
+                        page,
+                        isKeysOnly ? Part.KEY : isOneValue ? Part.VALUE : Part.KEY_VALUE,
+                        output);
             }
-            return ExitCode.OK;
+            if (page.count() == 0) {
+                throw key == null
+                        ? CommandLineFailure.notFound("no keys in that range")
+                        : KeyValueFormatter.none(key, isPrefix);
+            }
         }
     }
 
-    private void print(KvResponse.Page page, CommandLine command) {
-        var output = options.output(OutputFormat.SIMPLE);
-        if (isRaw) {
-            page.keyValues().forEach(keyValue -> write(keyValue.value()));
-            return;
+    private KeyRange keys() {
+        if (from == null && to == null) {
+            if (isPrefix) {
+                return KeyRange.startingWith(KeyValueArguments.text("KEY", key == null ? "" : key));
+            }
+            if (key == null) {
+                throw CommandLineFailure.usage("specify a KEY, --prefix, --from or --to");
+            }
+            return KeyRange.of(KeyValueArguments.key(key));
         }
-        command.getOut()
-                .print(
-                        KeyValueFormatter.text(
-                                page, output, isPrefix ? Part.KEY_VALUE : Part.VALUE));
-        command.getOut().flush();
-        KeyValueFormatter.explain(page, output, command.getErr());
+        if (key != null || isPrefix) {
+            throw CommandLineFailure.usage(
+                    "KEY and --prefix cannot be combined with --from or --to");
+        }
+        var first =
+                from == null || from.isEmpty()
+                        ? KeyRange.ALL.first()
+                        : KeyValueArguments.text("--from", from);
+        if (to == null) {
+            return KeyRange.from(first);
+        }
+        var end = KeyValueArguments.text("--to", to);
+        if (first.compareTo(end) >= 0) {
+            throw CommandLineFailure.usage(
+                    "empty range: --from '%s' is not before --to '%s'".formatted(from, to));
+        }
+        return new KeyRange(first, end);
     }
 
-    /// Bypasses the text writer, because the value is binary.
-    private static void write(Bytes value) {
-        System.out.writeBytes(value.toArray());
-        System.out.flush();
+    /// 0 if the option is not given.
+    private static long positiveOrZero(String option, @Nullable Number value) {
+        if (value != null && value.longValue() < 1) {
+            throw CommandLineFailure.usage(
+                    "%s must be at least 1, not %s".formatted(option, value));
+        }
+        return value == null ? 0 : value.longValue();
+    }
+
+    /// The option `--consistency` of a read.
+    public static final class ConsistencyOption {
+        @Option(
+                names = "--consistency",
+                defaultValue = "linearizable",
+                completionCandidates = ConsistencyOption.Names.class,
+                description = {
+                    "linearizable sees every previously acknowledged write;",
+                    "follower gives the same guarantee, but is served by a follower;",
+                    "local reads one member's state, which may be stale, and works without"
+                            + " a"
+                            + " leader",
+                    "(default: ${DEFAULT-VALUE})."
+                })
+        private Consistency consistency = Consistency.LINEARIZABLE;
+
+        public Consistency consistency() {
+            return consistency;
+        }
+
+        /// The values, for completion in the shell.
+        static final class Names extends java.util.ArrayList<String> {
+            private static final long serialVersionUID = 1;
+
+            Names() {
+                super(List.of("linearizable", "follower", "local"));
+            }
+        }
     }
 }

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.LeaseIdConverter;
-import io.balsa.cli.terminal.OutputOption.OutputFormat;
+import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Table;
 import io.balsa.cli.terminal.Terminal;
 import io.balsa.client.Bytes;
@@ -16,7 +16,6 @@ import io.balsa.client.KeyValue;
 import io.balsa.client.KvResponse;
 import io.balsa.server.telemetry.logging.TerminalSafeText;
 
-import java.io.PrintWriter;
 import java.util.Base64;
 
 /// Formats the key-values of a response as newline-terminated text.
@@ -30,27 +29,25 @@ public final class KeyValueFormatter {
         KEY_VALUE
     }
 
-    static String text(KvResponse.Page page, OutputFormat output, Part part) {
-        return switch (output) {
-            case SIMPLE -> simple(page, part);
-            case TABLE -> table(page, part);
-            case JSON -> json(page, part);
-        };
-    }
-
-    /// Reports keys omitted by the limit, and binary values. JSON output already shows both.
-    static void explain(KvResponse.Page page, OutputFormat output, PrintWriter err) {
-        if (output == OutputFormat.JSON) {
+    /// Prints a page. In text, it also reports keys omitted by the limit, and binary values.
+    static void print(KvResponse.Page page, Part part, OutputOption output) {
+        if (output.isJson()) {
+            output.print(json(page, part), "");
             return;
         }
+        output.printText(output.isTable() ? table(page, part) : simple(page, part));
         if (page.more()) {
-            err.printf("and %,d more: raise --limit%n", page.count() - page.keyValues().size());
+            output.err()
+                    .printf(
+                            "and %,d more: raise --limit%n",
+                            page.count() - page.keyValues().size());
         }
-        if (output == OutputFormat.SIMPLE
+        if (!output.isTable()
                 && !page.keyValues().stream().allMatch(keyValue -> keyValue.value().isText())) {
-            err.println("a value is not UTF-8: use --raw for its bytes, or -o json for Base64");
+            output.err()
+                    .println(
+                            "a value is not UTF-8: use --raw for its bytes, or -o json for Base64");
         }
-        err.flush();
     }
 
     /// The failure if there is no such key.
@@ -95,14 +92,14 @@ public final class KeyValueFormatter {
         return table.text();
     }
 
-    private static String json(KvResponse.Page page, Part part) {
+    private static ObjectNode json(KvResponse.Page page, Part part) {
         var json = Json.object();
         json.put("revision", page.origin().revision());
         json.put("count", page.count());
         json.put("more", page.more());
         var keyValues = json.putArray("kvs");
         page.keyValues().forEach(keyValue -> put(keyValues.addObject(), keyValue, part));
-        return Json.text(json) + "\n";
+        return json;
     }
 
     /// Adds one key-value.

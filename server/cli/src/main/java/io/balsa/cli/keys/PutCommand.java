@@ -2,23 +2,20 @@ package io.balsa.cli.keys;
 
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.LeaseIdConverter;
-import io.balsa.cli.terminal.OutputOption.OutputFormat;
-import io.balsa.cli.terminal.Table;
 import io.balsa.client.Bytes;
+import io.balsa.client.Operation;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 
 /// `balsa put KEY VALUE`.
 @Command(
@@ -27,9 +24,7 @@ import java.util.concurrent.Callable;
             "Writes a key, exactly once even if the request is retried.",
             "On failure, the exit code tells whether the write may have been applied."
         })
-public final class PutCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
-
+public final class PutCommand implements Runnable {
     @Parameters(index = "0", paramLabel = "KEY", description = "The key; must not be empty.")
     private String key = "";
 
@@ -37,6 +32,9 @@ public final class PutCommand implements Callable<Integer> {
     private String value = "";
 
     @ArgGroup private LeaseChoice lease = new LeaseChoice();
+
+    @ArgGroup(heading = ConditionOptions.HEADING)
+    private @Nullable ConditionOptions condition;
 
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();
 
@@ -56,11 +54,18 @@ public final class PutCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public void run() {
         var name = KeyValueArguments.key(key);
         var bytes = KeyValueArguments.value(value);
-        var command = spec.commandLine();
-        try (var client = options.openClient(command.getErr())) {
+        if (condition != null) {
+            var put =
+                    lease.isKept
+                            ? Operation.putKeepingLease(name, bytes)
+                            : Operation.put(name, bytes, lease.id);
+            condition.commit(name, put, options);
+            return;
+        }
+        try (var client = options.openClient()) {
             var put =
                     client.keys(
                             "writing",
@@ -68,22 +73,11 @@ public final class PutCommand implements Callable<Integer> {
                                     lease.isKept
                                             ? keys.putKeepingLease(name, bytes)
                                             : keys.put(name, bytes, lease.id));
-            command.getOut().print(text(put.origin().revision()));
-            command.getOut().flush();
+            var revision = put.origin().revision();
+            options.print(
+                    Json.object().put("revision", revision),
+                    "ok, revision %d%n".formatted(revision));
         }
-        return ExitCode.OK;
-    }
-
-    private String text(long revision) {
-        return switch (options.output(OutputFormat.SIMPLE)) {
-            case SIMPLE -> "ok, revision %d%n".formatted(revision);
-            case TABLE -> {
-                var table = new Table("key", "revision");
-                table.row(key, Long.toString(revision));
-                yield table.text();
-            }
-            case JSON -> Json.text(Json.object().put("revision", revision)) + "\n";
-        };
     }
 
     /// Converts key and value arguments to bytes.

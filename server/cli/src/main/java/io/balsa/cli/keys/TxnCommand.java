@@ -5,24 +5,18 @@ import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
-import io.balsa.cli.terminal.OutputOption.OutputFormat;
-import io.balsa.cli.terminal.Table;
 import io.balsa.client.Bytes;
 import io.balsa.client.Condition;
 import io.balsa.client.KeyRange;
-import io.balsa.client.KvResponse;
 import io.balsa.client.Operation;
 import io.balsa.client.Transaction;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 
 /// `balsa txn`.
@@ -32,9 +26,7 @@ import java.util.function.BiFunction;
             "Atomically changes several keys if all conditions hold, exactly once.",
             "Otherwise changes nothing and exits with 1. Each option may be repeated."
         })
-public final class TxnCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
-
+public final class TxnCommand implements Runnable {
     @Option(
             names = "--if-revision",
             arity = "2",
@@ -73,21 +65,21 @@ public final class TxnCommand implements Callable<Integer> {
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();
 
     @Override
-    public Integer call() {
+    public void run() {
         var transaction = Transaction.when(conditions()).then(changes());
-        var command = spec.commandLine();
-        try (var client = options.openClient(command.getErr())) {
+        try (var client = options.openClient()) {
             var committed = client.keys("writing", keys -> keys.commit(transaction));
-            command.getOut().print(text(committed));
-            command.getOut().flush();
+            var revision = committed.origin().revision();
+            options.print(
+                    Json.object().put("succeeded", committed.succeeded()).put("revision", revision),
+                    committed.succeeded() ? "ok, revision %d%n".formatted(revision) : "");
             if (!committed.succeeded()) {
                 throw CommandLineFailure.of(
                         ExitCode.FAILED,
                         "not written: a condition does not hold",
-                        CasCommand.COMPARE_FAILED,
+                        ConditionOptions.COMPARE_FAILED,
                         null);
             }
-            return ExitCode.OK;
         }
     }
 
@@ -129,21 +121,5 @@ public final class TxnCommand implements Callable<Integer> {
                     "--if-revision takes a key and then a number, not '%s'".formatted(typed));
         }
         return Long.parseLong(typed);
-    }
-
-    private String text(KvResponse.Committed committed) {
-        var revision = committed.origin().revision();
-        return switch (options.output(OutputFormat.SIMPLE)) {
-            case SIMPLE -> committed.succeeded() ? "ok, revision %d%n".formatted(revision) : "";
-            case TABLE -> {
-                var table = new Table("succeeded", "revision");
-                table.row(Boolean.toString(committed.succeeded()), Long.toString(revision));
-                yield table.text();
-            }
-            case JSON -> {
-                var json = Json.object().put("succeeded", committed.succeeded());
-                yield Json.text(json.put("revision", revision)) + "\n";
-            }
-        };
     }
 }

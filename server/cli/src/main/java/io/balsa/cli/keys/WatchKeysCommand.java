@@ -2,6 +2,8 @@ package io.balsa.cli.keys;
 
 import static io.balsa.cli.keys.KeyValueFormatter.PrintableBytes.text;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.balsa.cli.keys.KeyValueFormatter.Part;
 import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
 import io.balsa.cli.keys.PutCommand.KeyValueArguments;
@@ -9,20 +11,16 @@ import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
-import io.balsa.cli.terminal.OutputOption.OutputFormat;
 import io.balsa.client.KeyChanges.Change;
 import io.balsa.client.KeyRange;
 import io.balsa.client.KeyValue;
 import io.balsa.client.RangeQuery;
 import io.balsa.client.WatchQuery;
 
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.util.List;
 import java.util.Optional;
@@ -38,8 +36,6 @@ import java.util.concurrent.Callable;
             "-o table puts the revision first, and -o json prints one object per line."
         })
 public final class WatchKeysCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
-
     @Parameters(paramLabel = "KEY", description = "The key; with --prefix, the prefix.")
     private String key = "";
 
@@ -75,7 +71,7 @@ public final class WatchKeysCommand implements Callable<Integer> {
         if (revision < 0 || changesLeft < 1) {
             throw CommandLineFailure.usage("--revision and --changes must be at least 1");
         }
-        if (isPreviousWanted && options.output(OutputFormat.SIMPLE) != OutputFormat.JSON) {
+        if (isPreviousWanted && !options.output().isJson()) {
             throw CommandLineFailure.usage("--previous requires -o json");
         }
         if (isCurrentWanted && revision > 0) {
@@ -84,18 +80,17 @@ public final class WatchKeysCommand implements Callable<Integer> {
         var bytes = isPrefix ? KeyValueArguments.text("KEY", key) : KeyValueArguments.key(key);
         var keys = isPrefix ? KeyRange.startingWith(bytes) : KeyRange.of(bytes);
         var query = WatchQuery.of(keys).from(revision);
-        var command = spec.commandLine();
-        try (var client = options.openClient(command.getErr())) {
+        try (var client = options.openClient()) {
             if (isCurrentWanted) {
                 var now = client.keys("reading", all -> all.range(RangeQuery.of(keys)));
-                if (!show(now.keyValues().stream().map(WatchKeysCommand::put).toList(), command)) {
+                if (!show(now.keyValues().stream().map(WatchKeysCommand::put).toList())) {
                     return ExitCode.OK;
                 }
                 query = query.from(now.origin().revision() + 1);
             }
             client.watch(
                     isPreviousWanted ? query.withPrevious() : query,
-                    changes -> show(changes.changes(), command));
+                    changes -> show(changes.changes()));
             return ExitCode.OK;
         }
     }
@@ -106,14 +101,13 @@ public final class WatchKeysCommand implements Callable<Integer> {
     }
 
     /// Returns whether to continue.
-    private boolean show(List<Change> changes, CommandLine command) {
-        var out = command.getOut();
+    private boolean show(List<Change> changes) {
         for (var change : changes) {
             if (changesLeft-- > 0) {
-                out.println(line(change));
+                options.output().printLine(json(change), line(change));
             }
         }
-        return !out.checkError() && changesLeft > 0;
+        return !options.output().isClosed() && changesLeft > 0;
     }
 
     private String line(Change change) {
@@ -123,14 +117,11 @@ public final class WatchKeysCommand implements Callable<Integer> {
                 isPut
                         ? "put\t%s\t%s".formatted(text(keyValue.key()), text(keyValue.value()))
                         : "delete\t" + text(keyValue.key());
-        return switch (options.output(OutputFormat.SIMPLE)) {
-            case SIMPLE -> simple;
-            case TABLE -> keyValue.modRevision() + "\t" + simple;
-            case JSON -> json(change, isPut);
-        };
+        return options.output().isTable() ? keyValue.modRevision() + "\t" + simple : simple;
     }
 
-    private static String json(Change change, boolean isPut) {
+    private static ObjectNode json(Change change) {
+        var isPut = !change.isDeletion();
         var keyValue = change.current();
         var json = Json.object().put("revision", keyValue.modRevision());
         json.put("type", isPut ? "put" : "delete");
@@ -143,6 +134,6 @@ public final class WatchKeysCommand implements Callable<Integer> {
                 .ifPresent(previous ->
                         KeyValueFormatter.put(
                                 json.putObject("previous"), previous, Part.KEY_VALUE));
-        return json.toString();
+        return json;
     }
 }

@@ -1,4 +1,4 @@
-/// `balsa put`, `get`, `range`, `cas` and `del`: single requests, each applied once.
+/// `balsa put`, `get`, `del` and `txn`: single requests, each applied once.
 @NullMarked
 package io.balsa.cli.keys;
 

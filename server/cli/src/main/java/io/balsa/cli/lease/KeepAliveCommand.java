@@ -8,17 +8,14 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.LeaseIdConverter;
-import io.balsa.cli.terminal.OutputOption.OutputFormat;
 import io.balsa.client.KeptLease;
 import io.balsa.client.LeaseState;
 import io.balsa.client.LeaseStatus;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.util.List;
 import java.util.Locale;
@@ -36,8 +33,6 @@ import java.util.concurrent.Callable;
             "deleted when the command exits. If the lease is lost, the command is terminated."
         })
 final class KeepAliveCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
-
     @Parameters(
             index = "0",
             paramLabel = "ID",
@@ -61,15 +56,18 @@ final class KeepAliveCommand implements Callable<Integer> {
         if (isOnce && !command.isEmpty()) {
             throw CommandLineFailure.usage("--once and COMMAND are mutually exclusive");
         }
-        var line = spec.commandLine();
-        try (var client = options.openClient(line.getErr())) {
+        try (var client = options.openClient()) {
             var lease = client.leases("renewing", leases -> leases.keepAlive(id, this::show));
             var ttl =
                     client.leases("reading", leases -> leases.status(id, false))
                             .map(LeaseStatus::ttl)
                             .orElseGet(lease::ttl);
-            line.getOut().println(renewed(ttl.toMillis()));
-            line.getOut().flush();
+            options.output()
+                    .printLine(
+                            json(LeaseState.HELD).put("ttl_ms", ttl.toMillis()),
+                            "lease %s keepalived with TTL(%s)"
+                                    .formatted(
+                                            LeaseIdConverter.text(id), Ttl.text(ttl.toMillis())));
             if (!command.isEmpty()) {
                 return runUnder(lease);
             }
@@ -97,19 +95,10 @@ final class KeepAliveCommand implements Callable<Integer> {
         }
     }
 
-    private String renewed(long ttlMillis) {
-        return isJson()
-                ? json(LeaseState.HELD).put("ttl_ms", ttlMillis).toString()
-                : "lease %s keepalived with TTL(%s)"
-                        .formatted(LeaseIdConverter.text(id), Ttl.text(ttlMillis));
-    }
-
     /// Does not print a loss: the command fails then, and reports the reason.
     private void show(LeaseState state) {
         if (state != LeaseState.LOST) {
-            var out = spec.commandLine().getOut();
-            out.println(isJson() ? json(state).toString() : text(state));
-            out.flush();
+            options.output().printLine(json(state), text(state));
         }
     }
 
@@ -125,9 +114,5 @@ final class KeepAliveCommand implements Callable<Integer> {
         return Json.object()
                 .put("lease", LeaseIdConverter.text(id))
                 .put("state", state.name().toLowerCase(Locale.ROOT));
-    }
-
-    private boolean isJson() {
-        return options.output(OutputFormat.SIMPLE) == OutputFormat.JSON;
     }
 }

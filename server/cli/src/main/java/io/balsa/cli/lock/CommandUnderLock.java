@@ -10,11 +10,8 @@ import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
-import io.balsa.cli.terminal.OutputOption.OutputFormat;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.client.recipes.HeldLock;
-
-import picocli.CommandLine;
 
 import java.util.List;
 import java.util.Map;
@@ -41,9 +38,9 @@ final class CommandUnderLock {
     /// Returns the exit code.
     ///
     /// @param verb the first words of the line printed after acquiring the lock
-    int run(CommandLine line, String verb) throws InterruptedException {
+    int run(String verb) throws InterruptedException {
         var exitCode = ExitCode.FAILED;
-        try (var client = options.client().openClient(line.getErr())) {
+        try (var client = options.client().openClient()) {
             var recipes = client.recipes().withTtl(options.ttl());
             // Before this point there is nothing to release, so the JVM may exit immediately.
             shutdown.begin();
@@ -52,7 +49,7 @@ final class CommandUnderLock {
                             ? recipes.lock(name).acquireAsync()
                             : recipes.election(name).campaignAsync(value);
             try (var lock = acquire(client, request)) {
-                exitCode = hold(line, verb, lock);
+                exitCode = hold(verb, lock);
                 return exitCode;
             }
         } finally {
@@ -60,13 +57,18 @@ final class CommandUnderLock {
         }
     }
 
-    private int hold(CommandLine line, String verb, HeldLock lock) throws InterruptedException {
+    private int hold(String verb, HeldLock lock) throws InterruptedException {
         var holding = new CommandUnderLease(lock.end(), lock.ttl(), shutdown.signal(), loss());
         if (!command.isEmpty()) {
             return holding.run(command, variables(lock));
         }
-        line.getOut().println(text(lock, verb));
-        line.getOut().flush();
+        var token = lock.fencingToken();
+        var json = Json.object().put("name", name).put("key", lock.key().text());
+        options.client()
+                .output()
+                .printLine(
+                        json.put("fencing_token", token),
+                        "%s %s, fencing token %d".formatted(verb, name, token));
         var end = lock.end().exceptionally(_ -> null);
         var _ = CompletableFuture.anyOf(shutdown.signal(), end).join();
         if (!shutdown.signal().isDone()) {
@@ -126,16 +128,5 @@ final class CommandUnderLock {
                                     .formatted(name, most.toMillis()));
                 },
                 later);
-    }
-
-    private String text(HeldLock lock, String verb) {
-        if (options.client().output(OutputFormat.SIMPLE) == OutputFormat.JSON) {
-            return Json.object()
-                    .put("name", name)
-                    .put("key", lock.key().text())
-                    .put("fencing_token", lock.fencingToken())
-                    .toString();
-        }
-        return "%s %s, fencing token %d".formatted(verb, name, lock.fencingToken());
     }
 }

@@ -6,15 +6,12 @@ import io.balsa.cli.lock.LockCommand.LockOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
-import io.balsa.cli.terminal.OutputOption.OutputFormat;
 
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -31,8 +28,6 @@ import java.util.concurrent.Callable;
             "A COMMAND runs as described in 'balsa lock --help'."
         })
 public final class ElectCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
-
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the election.")
     private String name = "";
 
@@ -60,27 +55,26 @@ public final class ElectCommand implements Callable<Integer> {
                                 KeyValueArguments.text("VALUE", value).text(),
                                 command,
                                 options)
-                        .run(spec.commandLine(), "leads");
+                        .run("leads");
     }
 
     private int showLeader() {
-        var out = spec.commandLine().getOut();
-        try (var client = options.client().openClient(spec.commandLine().getErr())) {
+
+        try (var client = options.client().openClient()) {
             var leader =
                     client.recipes()
                             .election(CommandUnderLock.checked(name))
                             .leader()
                             .orElseThrow(() ->
                                     CommandLineFailure.notFound("no leader in election " + name));
-            if (options.client().output(OutputFormat.SIMPLE) == OutputFormat.JSON) {
-                var json = Json.object().put("name", name);
-                PrintableBytes.put(json, "key", leader.key());
-                PrintableBytes.put(json, "value", leader.value());
-                out.println(json.put("fencing_token", leader.createRevision()));
-            } else {
-                out.println(PrintableBytes.text(leader.value()));
-            }
-            out.flush();
+            var json = Json.object().put("name", name);
+            PrintableBytes.put(json, "key", leader.key());
+            PrintableBytes.put(json, "value", leader.value());
+            options.client()
+                    .output()
+                    .printLine(
+                            json.put("fencing_token", leader.createRevision()),
+                            PrintableBytes.text(leader.value()));
             return ExitCode.OK;
         }
     }

@@ -8,10 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.time.Duration;
 import java.util.List;
@@ -31,8 +29,6 @@ import java.util.concurrent.Callable;
             "Without a command, the lock is held until Ctrl-C."
         })
 public final class LockCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
-
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the lock.")
     private String name = "";
 
@@ -46,7 +42,7 @@ public final class LockCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return new CommandUnderLock(name, "", command, options).run(spec.commandLine(), "holds");
+        return new CommandUnderLock(name, "", command, options).run("holds");
     }
 
     /// The options for acquiring and holding a lock.

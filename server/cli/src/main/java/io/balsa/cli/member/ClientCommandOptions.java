@@ -5,14 +5,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.OutputOption;
-import io.balsa.cli.terminal.OutputOption.OutputFormat;
 
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-import java.io.PrintWriter;
 import java.time.Duration;
 
 /// The options shared by all commands that send requests to the cluster.
@@ -46,11 +44,6 @@ public final class ClientCommandOptions {
         return output;
     }
 
-    /// The chosen output format, or the given default.
-    public OutputFormat output(OutputFormat defaultValue) {
-        return output.format(defaultValue);
-    }
-
     /// See [OutputOption#print].
     public void print(JsonNode json, String text) {
         output.print(json, text);
@@ -68,13 +61,13 @@ public final class ClientCommandOptions {
 
     /// Connects to the members.
     ///
-    /// @param err where to show the progress
     /// @throws CommandLineFailure if an option is invalid; the message says why
-    public CommandLineClient openClient(PrintWriter err) {
+    public CommandLineClient openClient() {
         if (!timeout().isPositive()) {
             throw CommandLineFailure.usage("--timeout must be at least 1ms");
         }
         var retryTime = timeout == null ? Duration.ZERO : timeout;
-        return new CommandLineClient(connection().clientOptions(timeout()), retryTime, err);
+        return new CommandLineClient(
+                connection().clientOptions(timeout()), retryTime, output.err());
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /// Maps a failed call to an exit code and a hint for the user.
 public final class FailureAdvice {
-    private static final String CHECK_STATUS = "Check the members with 'balsa cluster status'.";
+    private static final String CHECK_STATUS = "Check the members with 'balsa status'.";
 
     private FailureAdvice() {}
 
@@ -79,7 +79,7 @@ public final class FailureAdvice {
     private static String bootstrapOrJoin(Endpoint member) {
         return """
         'balsa cluster init --endpoints %s' bootstraps a cluster on it.
-        'balsa cluster add-learner' adds it to an existing cluster.\
+        'balsa member add' adds it to an existing cluster.\
         """
                 .formatted(member);
     }
@@ -128,8 +128,8 @@ public final class FailureAdvice {
             case UNAUTHENTICATED -> "Authenticate with --user, --admin-token-file or --cert.";
             case LOGIN_EXPIRED -> "Retry.";
             case PERMISSION_DENIED -> "'balsa role' shows and changes the permissions of a role.";
-            case UNKNOWN_MEMBER -> "'balsa cluster status' lists the members.";
-            case ALREADY_INITIALIZED -> "'balsa cluster status' shows its cluster.";
+            case UNKNOWN_MEMBER -> "'balsa status' lists the members.";
+            case ALREADY_INITIALIZED -> "'balsa status' shows its cluster.";
             case SESSION_LOST -> "Retry.";
             case NOT_FOUND -> "'balsa lease list' shows the leases.";
             case COMPACTED -> "'balsa get' shows the current value.";

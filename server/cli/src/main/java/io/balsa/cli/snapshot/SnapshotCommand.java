@@ -2,23 +2,18 @@ package io.balsa.cli.snapshot;
 
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
-import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputOption;
-import io.balsa.cli.terminal.OutputOption.OutputFormat;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 
 /// `balsa snapshot`.
 @Command(
@@ -26,74 +21,46 @@ import java.util.concurrent.Callable;
         description = {
             "Saves a snapshot of all keys to a file, which 'balsa restore' reads.",
             "The format is that of 'etcdctl snapshot save', so etcd can restore it too."
-        },
-        subcommands = {
-            SnapshotCommand.SnapshotSaveCommand.class,
-            SnapshotCommand.SnapshotStatusCommand.class
         })
 public final class SnapshotCommand {
-
-    /// `balsa snapshot save`.
     @Command(
             name = "save",
             description = {
                 "Saves a snapshot of all keys and their history from a running cluster.",
                 "The file appears only after it has been verified and fsynced."
             })
-    public static final class SnapshotSaveCommand implements Callable<Integer> {
-        @Spec private CommandSpec spec = CommandSpec.create();
-
-        @Parameters(paramLabel = "FILE", description = "The snapshot file to create.")
-        private Path file = Path.of("");
-
-        @Mixin private ClientCommandOptions options = new ClientCommandOptions();
-
-        @Override
-        public Integer call() {
-            var command = spec.commandLine();
-            try (var client = options.openClient(command.getErr())) {
-                SnapshotSummary.save(file, out -> receive(client, out), command.getErr())
-                        .print(command.getOut(), options.output(OutputFormat.SIMPLE));
-                return ExitCode.OK;
-            } catch (IOException failure) {
-                throw SnapshotSummary.failure("cannot save " + file, failure);
-            }
-        }
-
-        private static void receive(CommandLineClient client, OutputStream out) {
-            var download = client.admin().downloadSnapshot(client.awaitCluster(), out);
-            client.await(
-                    () ->
-                            download.bytes() == 0
-                                    ? ProgressBar.Step.of("the member is sorting its keys")
-                                    : ProgressBar.Step.of(
-                                            "saving", download.receivedBytes(), download.bytes()),
-                    download.end());
+    void save(
+            @Parameters(paramLabel = "FILE", description = "The snapshot file to create.")
+                    Path file,
+            @Mixin ClientCommandOptions options) {
+        var output = options.output();
+        try (var client = options.openClient()) {
+            SnapshotSummary.save(file, out -> receive(client, out), output.err()).print(output);
+        } catch (IOException failure) {
+            throw SnapshotSummary.failure("cannot save " + file, failure);
         }
     }
 
-    /// `balsa snapshot status`.
+    private static void receive(CommandLineClient client, OutputStream out) {
+        var download = client.admin().downloadSnapshot(client.awaitCluster(), out);
+        client.await(
+                () ->
+                        download.bytes() == 0
+                                ? ProgressBar.Step.of("the member is sorting its keys")
+                                : ProgressBar.Step.of(
+                                        "saving", download.receivedBytes(), download.bytes()),
+                download.end());
+    }
+
     @Command(name = "status", description = "Verifies a snapshot file and summarizes its contents.")
-    public static final class SnapshotStatusCommand implements Callable<Integer> {
-        @Spec private CommandSpec spec = CommandSpec.create();
-
-        @Parameters(paramLabel = "FILE", description = "A saved snapshot.")
-        private Path file = Path.of("");
-
-        @Mixin private OutputOption output = new OutputOption();
-
-        @Mixin private ChecksumOption hashCheck = new ChecksumOption();
-
-        @Override
-        public Integer call() {
-            var command = spec.commandLine();
-            try {
-                SnapshotSummary.read(file, hashCheck.checksum(), command.getErr())
-                        .print(command.getOut(), output.format(OutputFormat.SIMPLE));
-                return ExitCode.OK;
-            } catch (IOException failure) {
-                throw SnapshotSummary.failure("cannot read " + file, failure);
-            }
+    void status(
+            @Parameters(paramLabel = "FILE", description = "A saved snapshot.") Path file,
+            @Mixin ChecksumOption hashCheck,
+            @Mixin OutputOption output) {
+        try {
+            SnapshotSummary.read(file, hashCheck.checksum(), output.err()).print(output);
+        } catch (IOException failure) {
+            throw SnapshotSummary.failure("cannot read " + file, failure);
         }
     }
 

@@ -2,9 +2,8 @@ package io.balsa.cli.snapshot;
 
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.Json;
-import io.balsa.cli.terminal.OutputOption.OutputFormat;
+import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.ProgressBar;
-import io.balsa.cli.terminal.Table;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
@@ -69,28 +68,12 @@ public record SnapshotSummary(long revision, long keys, int leases, long bytes, 
                 snapshot.checksum());
     }
 
-    public void print(PrintWriter out, OutputFormat format) {
-        out.print(
-                switch (format) {
-                    case SIMPLE ->
-                            "revision %d, %,d keys, %,d leases, %,d bytes%n"
-                                    .formatted(revision, keys, leases, bytes);
-                    case TABLE -> {
-                        var table = new Table("revision", "keys", "leases", "bytes", "sha256");
-                        table.row("" + revision, "" + keys, "" + leases, "" + bytes, checksum);
-                        yield table.text();
-                    }
-                    case JSON ->
-                            Json.text(
-                                            Json.object()
-                                                    .put("revision", revision)
-                                                    .put("keys", keys)
-                                                    .put("leases", leases)
-                                                    .put("bytes", bytes)
-                                                    .put("sha256", checksum))
-                                    + "\n";
-                });
-        out.flush();
+    public void print(OutputOption output) {
+        var json = Json.object().put("revision", revision).put("keys", keys).put("leases", leases);
+        output.print(
+                json.put("bytes", bytes).put("sha256", checksum),
+                "revision %d, %,d keys, %,d leases, %,d bytes%n"
+                        .formatted(revision, keys, leases, bytes));
     }
 
     /// A failure that includes the file system's reason.

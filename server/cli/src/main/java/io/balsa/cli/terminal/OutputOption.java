@@ -2,15 +2,16 @@ package io.balsa.cli.terminal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import org.jspecify.annotations.Nullable;
-
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
+import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// The option `-o`, which every command has.
 ///
@@ -24,27 +25,53 @@ public final class OutputOption {
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             description = "Output format: simple, table or json.")
-    private @Nullable OutputFormat format;
+    private OutputFormat format = OutputFormat.SIMPLE;
 
-    /// The chosen format, or the given default.
-    public OutputFormat format(OutputFormat defaultValue) {
-        return format == null ? defaultValue : format;
+    /// Whether text should have columns and headings.
+    public boolean isTable() {
+        return format == OutputFormat.TABLE;
     }
 
     public boolean isJson() {
         return format == OutputFormat.JSON;
     }
 
-    /// Prints the result of a command.
+    /// Prints the result of a command. As a table, a result without nested fields is one row.
     ///
     /// @param text newline-terminated
     public void print(JsonNode json, String text) {
-        write(isJson() ? Json.text(json) + "\n" : text);
+        if (isTable() && json.isObject() && json.valueStream().allMatch(JsonNode::isValueNode)) {
+            var table =
+                    new Table(json.propertyStream().map(Map.Entry::getKey).toArray(String[]::new));
+            table.row(json.valueStream().map(JsonNode::asText).toArray(String[]::new));
+            write(table.text());
+        } else {
+            write(isJson() ? Json.text(json) + "\n" : text);
+        }
+    }
+
+    /// Whether the reader of standard output has gone.
+    public boolean isClosed() {
+        return command.commandLine().getOut().checkError();
+    }
+
+    /// For progress and warnings.
+    public PrintWriter err() {
+        return command.commandLine().getErr();
     }
 
     /// Prints one element of a stream, on one line.
     public void printLine(JsonNode json, String line) {
         write((isJson() ? json.toString() : line) + "\n");
+    }
+
+    /// Prints a result that is a list, with one element per line.
+    ///
+    /// @param name of the list in JSON
+    public void printList(String name, List<String> elements) {
+        var json = Json.object();
+        elements.forEach(json.putArray(name)::add);
+        print(json, elements.stream().map(each -> each + "\n").collect(Collectors.joining()));
     }
 
     /// Prints text that precedes the result, unless the format is JSON.

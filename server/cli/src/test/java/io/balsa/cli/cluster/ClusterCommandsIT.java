@@ -34,21 +34,17 @@ class ClusterCommandsIT {
         assertThat(ok("cluster init -e " + first).out())
                 .startsWith("MEMBER  TYPE   ADDRESS")
                 .contains("1       voter  " + servers.getFirst().peerAddress());
-        assertThat(
-                        ok("cluster add-learner 2=%s -e %s".formatted(peer(servers.get(1)), first))
-                                .out())
+        assertThat(ok("member add 2=%s -e %s".formatted(peer(servers.get(1)), first)).out())
                 .contains("2       learner  " + servers.get(1).peerAddress());
-        assertThat(ok("cluster promote 2 -e " + first).out()).contains("2       voter ");
+        assertThat(ok("member promote 2 -e " + first).out()).contains("2       voter ");
         var all = TestCluster.endpoints(servers);
         var third =
-                ok(
-                        "cluster add-learner 3=%s --promote -o json -e %s"
-                                .formatted(peer(servers.get(2)), all));
+                ok("member add 3=%s --promote -o json -e %s".formatted(peer(servers.get(2)), all));
         assertThat(Json.parse(third.out()).at("/members/2/voter").asBoolean()).isTrue();
         assertThat(ok("cluster transfer 2 -e " + all).out())
                 .startsWith("member 2 is the leader, term ");
         assertThat(TestCluster.leader(servers)).isSameAs(servers.get(1));
-        var removed = Json.parse(ok("cluster remove 3 -o json -e " + all).out());
+        var removed = Json.parse(ok("member remove 3 -o json -e " + all).out());
         assertThat(removed.get("members")).hasSize(2);
         assertThat(removed.at("/retired/0").asLong()).isEqualTo(3);
     }
@@ -110,11 +106,11 @@ class ClusterCommandsIT {
         var one = TestCluster.endpoint(cluster.alone());
 
         failed(run("cluster init -e " + one), "belongs to", "shows its cluster");
-        failed(run("cluster promote 9 -e " + one), "9", "lists the members");
-        failed(run("cluster remove 9 -e " + one), "no member 9", "lists the members");
-        failed(run("cluster remove 1 -e " + one), "voter");
+        failed(run("member promote 9 -e " + one), "9", "lists the members");
+        failed(run("member remove 9 -e " + one), "no member 9", "lists the members");
+        failed(run("member remove 1 -e " + one), "voter");
         failed(run("cluster transfer 9 -e " + one), "9");
-        failed(run("cluster add-learner 1=127.0.0.1:1 -e " + one), "1");
+        failed(run("member add 1=127.0.0.1:1 -e " + one), "1");
     }
 
     @Test
@@ -132,7 +128,7 @@ class ClusterCommandsIT {
                 run("cluster transfer %d -e %s".formatted(down, endpoints)),
                 "no recent contact with member");
         failed(
-                run("cluster remove %d -e %s".formatted(up, endpoints)),
+                run("member remove %d -e %s".formatted(up, endpoints)),
                 "only 1 of the 2 resulting voters",
                 "start the others");
     }
@@ -151,16 +147,15 @@ class ClusterCommandsIT {
         var one = TestCluster.endpoint(cluster.alone());
         var unused = TestCluster.unusedEndpoint();
 
-        var outcome =
-                run("cluster add-learner 2=%s --catch-up-timeout 1ms -e %s".formatted(unused, one));
+        var outcome = run("member add 2=%s --catch-up-timeout 1ms -e %s".formatted(unused, one));
 
         assertThat(outcome.exitCode()).isEqualTo(4);
         assertThat(outcome.err())
                 .contains("has not caught up", "is not responding", unused, "keeps catching up");
-        failed(run("cluster transfer 2 -e " + one), "is a learner", "'balsa cluster promote 2'");
-        failed(run("cluster promote 2 -e " + one), "no recent contact with member 2", "Start it");
-        assertThat(ok("cluster remove 2 -e " + one).out()).doesNotContain("learner");
-        assertThat(ok("cluster add-learner 3=%s --no-wait -e %s".formatted(unused, one)).out())
+        failed(run("cluster transfer 2 -e " + one), "is a learner", "'balsa member promote 2'");
+        failed(run("member promote 2 -e " + one), "no recent contact with member 2", "Start it");
+        assertThat(ok("member remove 2 -e " + one).out()).doesNotContain("learner");
+        assertThat(ok("member add 3=%s --no-wait -e %s".formatted(unused, one)).out())
                 .contains("learner");
     }
 
@@ -179,8 +174,7 @@ class ClusterCommandsIT {
             var outcome = runUntilReachable("cluster %s -e %s".formatted(change, last));
 
             assertThat(outcome.exitCode()).isEqualTo(4);
-            assertThat(outcome.err())
-                    .contains(last, "Check the members with 'balsa cluster status'");
+            assertThat(outcome.err()).contains(last, "Check the members with 'balsa status'");
         }
     }
 
@@ -244,7 +238,7 @@ class ClusterCommandsIT {
 
         ok("cluster transfer %d -e %s".formatted(id, all));
         TestCluster.await(() -> reader.hasRead("\"role\":\"Leader\",\"leader\":" + id));
-        ok("cluster add-learner 4=%s --no-wait -e %s".formatted(TestCluster.unusedEndpoint(), all));
+        ok("member add 4=%s --no-wait -e %s".formatted(TestCluster.unusedEndpoint(), all));
         TestCluster.await(() -> reader.hasRead("\"voters\":[1,2,3],\"learners\":[4]"));
         reader.leave();
 

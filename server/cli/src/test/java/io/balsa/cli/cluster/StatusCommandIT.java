@@ -20,7 +20,7 @@ class StatusCommandIT {
         var up = TestCluster.endpoint(cluster.alone());
         var down = TestCluster.unusedEndpoint();
 
-        var outcome = CliRunner.run("cluster", "status", "-e", up + "," + down);
+        var outcome = CliRunner.run("status", "-e", up + "," + down);
 
         assertThat(outcome.exitCode()).isZero();
         assertThat(outcome.out())
@@ -68,7 +68,7 @@ class StatusCommandIT {
         var leader = TestCluster.leader(servers);
         var followers = servers.stream().filter(server -> !server.equals(leader)).toList();
         var one = TestCluster.endpoint(followers.getFirst());
-        TestCluster.await(() -> CliRunner.run("cluster", "status", "-e", one).exitCode() == 0);
+        TestCluster.await(() -> CliRunner.run("status", "-e", one).exitCode() == 0);
 
         followers.getLast().close();
         TestCluster.await(() -> {
@@ -99,7 +99,7 @@ class StatusCommandIT {
 
     @Test
     void exitsWithThreeWhenNoMemberResponds() throws Exception {
-        var outcome = CliRunner.run("cluster", "status", "-e", TestCluster.unusedEndpoint());
+        var outcome = CliRunner.run("status", "-e", TestCluster.unusedEndpoint());
 
         assertThat(outcome.exitCode()).isEqualTo(3);
         assertThat(outcome.out()).contains("connection refused");

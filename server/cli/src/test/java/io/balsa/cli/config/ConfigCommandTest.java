@@ -77,7 +77,7 @@ class ConfigCommandTest {
                         node_id = 3
                         addr = "[::1]:32380"
                         """);
-        var outcome = CliRunner.run("config", "check", file, "-o", "simple");
+        var outcome = CliRunner.run("config", "check", file, "--toml");
 
         var again = ConfigReader.read("again", outcome.out(), Overrides.none());
         var first = ConfigReader.read(Path.of(file), Overrides.none());

@@ -91,7 +91,7 @@ class HistoryCommandsIT {
                             .mapToObj(i -> Operation.put("a/" + i, "" + i));
             client.keys().commit(Transaction.of(puts.toArray(Operation[]::new)));
         }
-        var before = does("range --prefix a/");
+        var before = does("get --prefix a/");
         does("del --prefix a/", "put a/7 changed", "put a/new x", "put b kept");
 
         assertThat(does("revert a/ --to 4 --dry-run"))
@@ -101,7 +101,7 @@ class HistoryCommandsIT {
         assertThat(does("revert a/ --to 4 --yes"))
                 .contains("keys reverted: 301. To undo it, revert to 8");
 
-        assertThat(does("range --prefix a/")).isEqualTo(before);
+        assertThat(does("get --prefix a/")).isEqualTo(before);
         assertThat(does("get b")).isEqualTo("kept\n");
         assertThat(does("revert a/ --to 4")).startsWith("nothing to revert");
     }
@@ -141,7 +141,7 @@ class HistoryCommandsIT {
 
         does("revert a/ --to 4 --yes --backup " + backup);
 
-        assertThat(does("range")).isEqualTo("a/1\tone\na/2\ttwo\nb\tkept\n");
+        assertThat(does("get --prefix")).isEqualTo("a/1\tone\na/2\ttwo\nb\tkept\n");
     }
 
     @Test
@@ -189,8 +189,7 @@ class HistoryCommandsIT {
             assertThat(plan.execute(command).conflicts())
                     .containsExactly(Bytes.of("a/1"), Bytes.of("a/2"));
         }
-        assertThat(does("range --prefix a/"))
-                .isEqualTo("a/1\tmeanwhile\na/2\tmeanwhile\na/3\told\n");
+        assertThat(does("get --prefix a/")).isEqualTo("a/1\tmeanwhile\na/2\tmeanwhile\na/3\told\n");
     }
 
     @Test
@@ -221,7 +220,7 @@ class HistoryCommandsIT {
         assertThat(does("revert a/ --to 3 --yes"))
                 .contains("1 to create, 0 to update, 0 to delete, 2 to skip");
 
-        assertThat(does("range --keys-only")).isEqualTo("a/live\na/new\n");
+        assertThat(does("get --prefix --keys-only")).isEqualTo("a/live\na/new\n");
         assertThat(does("export a/")).isEmpty();
         assertThat(does("export a/ --leased")).hasLineCount(2);
     }

@@ -57,8 +57,8 @@ class KeyCommandsIT {
                 .isEqualTo(new Outcome(1, "", "balsa: key 'nothing' not found\n"));
         assertThat(run("del", "nothing"))
                 .isEqualTo(new Outcome(1, "deleted 0 keys\n", "balsa: key 'nothing' not found\n"));
-        assertThat(run("range", "--prefix", "nothing"))
-                .isEqualTo(new Outcome(1, "", "balsa: no keys in that range\n"));
+        assertThat(run("get", "--prefix", "nothing"))
+                .isEqualTo(new Outcome(1, "", "balsa: no key starts with 'nothing'\n"));
     }
 
     @Test
@@ -72,7 +72,7 @@ class KeyCommandsIT {
         assertThat(run("get", "--prefix", "a/", "--limit", "1"))
                 .isEqualTo(new Outcome(0, "a/1\tx\n", "and 1 more: raise --limit\n"));
         assertThat(run("del", "--prefix", "a/").out()).isEqualTo("deleted 2 keys\n");
-        assertThat(run("range").out()).isEqualTo("b/1\tz\n");
+        assertThat(run("get", "--prefix").out()).isEqualTo("b/1\tz\n");
     }
 
     @Test
@@ -83,7 +83,7 @@ class KeyCommandsIT {
         run("put", "k", "three");
 
         assertThat(run("get", "k", "--revision", "3").out()).isEqualTo("two\n");
-        assertThat(run("range", "--revision", "2").out()).isEqualTo("k\tone\n");
+        assertThat(run("get", "--prefix", "--revision", "2").out()).isEqualTo("k\tone\n");
         assertThat(run("compact", "3"))
                 .isEqualTo(new Outcome(0, "revisions from 3 to 5 can be read\n", ""));
         assertThat(run("compact", "3").exitCode()).isZero();
@@ -99,34 +99,34 @@ class KeyCommandsIT {
             run("put", key, "v");
         }
 
-        assertThat(run("range", "--from", "b", "--to", "d").out()).isEqualTo("b\tv\nc\tv\n");
-        assertThat(run("range", "--from", "c").out()).isEqualTo("c\tv\nd\tv\n");
-        assertThat(run("range", "--to", "b").out()).isEqualTo("a\tv\n");
-        assertThat(run("range", "--keys-only", "--to", "b").out()).isEqualTo("a\n");
-        assertThat(run("range", "--limit", "3"))
+        assertThat(run("get", "--from", "b", "--to", "d").out()).isEqualTo("b\tv\nc\tv\n");
+        assertThat(run("get", "--from", "c").out()).isEqualTo("c\tv\nd\tv\n");
+        assertThat(run("get", "--to", "b").out()).isEqualTo("a\tv\n");
+        assertThat(run("get", "--keys-only", "--to", "b").out()).isEqualTo("a\n");
+        assertThat(run("get", "--prefix", "--limit", "3"))
                 .isEqualTo(new Outcome(0, "a\tv\nb\tv\nc\tv\n", "and 1 more: raise --limit\n"));
-        assertThat(run("range", "--count-only")).isEqualTo(new Outcome(0, "4\n", ""));
-        assertThat(run("range", "--count-only", "-o", "json").out())
+        assertThat(run("get", "--prefix", "--count-only")).isEqualTo(new Outcome(0, "4\n", ""));
+        assertThat(run("get", "--prefix", "--count-only", "-o", "json").out())
                 .isEqualTo("{\n  \"revision\" : 5,\n  \"count\" : 4\n}\n");
     }
 
     @Test
     void casWritesOnlyIfTheConditionHolds() {
-        assertThat(run("cas", "k", "one", "--if-absent"))
+        assertThat(run("put", "k", "one", "--if-absent"))
                 .isEqualTo(new Outcome(0, "ok, revision 2\n", ""));
-        assertThat(run("cas", "k", "two", "--if-absent"))
+        assertThat(run("put", "k", "two", "--if-absent"))
                 .isEqualTo(
                         new Outcome(
                                 1,
                                 "",
                                 "balsa: not written: 'k' is 'one', version 1, last written at"
                                         + " revision 2\n"));
-        assertThat(run("cas", "k", "two", "--if-version", "1").exitCode()).isZero();
-        assertThat(run("cas", "k", "three", "--if-revision", "2").exitCode()).isOne();
-        assertThat(run("cas", "k", "three", "--if-value", "two").exitCode()).isZero();
+        assertThat(run("put", "k", "two", "--if-version", "1").exitCode()).isZero();
+        assertThat(run("put", "k", "three", "--if-revision", "2").exitCode()).isOne();
+        assertThat(run("put", "k", "three", "--if-value", "two").exitCode()).isZero();
         assertThat(run("get", "k").out()).isEqualTo("three\n");
-        assertThat(run("cas", "k", "--delete", "--if-version", "3").exitCode()).isZero();
-        assertThat(run("cas", "k", "x", "--if-version", "3"))
+        assertThat(run("del", "k", "--if-version", "3").exitCode()).isZero();
+        assertThat(run("put", "k", "x", "--if-version", "3"))
                 .isEqualTo(new Outcome(1, "", "balsa: not written: key 'k' not found\n"));
     }
 
@@ -134,7 +134,7 @@ class KeyCommandsIT {
     void aFailedCasShowsTheActualValueInJson() {
         run("put", "k", "one");
 
-        assertThat(run("cas", "k", "two", "--if-absent", "-o", "json").out())
+        assertThat(run("put", "k", "two", "--if-absent", "-o", "json").out())
                 .isEqualTo(
                         """
                         {
@@ -158,8 +158,8 @@ class KeyCommandsIT {
 
         assertThat(run("get", "a b/c\nd").out()).isEqualTo("x\ty\n");
         assertThat(run("get", "empty").out()).isEqualTo("\n");
-        assertThat(run("range").out()).isEqualTo("a b/c\\u000ad\tx\\u0009y\nempty\t\n");
-        assertThat(run("range", "--keys-only", "--prefix", "e", "-o", "json").out())
+        assertThat(run("get", "--prefix").out()).isEqualTo("a b/c\\u000ad\tx\\u0009y\nempty\t\n");
+        assertThat(run("get", "--keys-only", "--prefix", "e", "-o", "json").out())
                 .contains("\"key\" : \"empty\"")
                 .doesNotContain("\"value\"");
     }
@@ -245,7 +245,7 @@ class KeyCommandsIT {
         var unused = TestCluster.unusedEndpoint();
 
         for (var command :
-                new String[] {"get k", "put k v", "del k", "range", "cas k v --if-absent"}) {
+                new String[] {"get k", "put k v", "del k", "get --prefix", "put k v --if-absent"}) {
             var outcome = CliRunner.run((command + " -e " + unused).split(" "));
 
             assertThat(outcome.exitCode()).isEqualTo(3);
@@ -283,9 +283,7 @@ class KeyCommandsIT {
 
         assertThat(put.exitCode()).isIn(4, 5);
         assertThat(put.err())
-                .contains(
-                        TestCluster.endpoint(leader),
-                        "Check the members with 'balsa cluster status'");
+                .contains(TestCluster.endpoint(leader), "Check the members with 'balsa status'");
         assertThat(put.err().contains("may have been applied")).isEqualTo(put.exitCode() == 5);
         assertThat(get.exitCode()).isEqualTo(4);
         assertThat(

@@ -52,7 +52,7 @@ class LeaseCommandIT {
         var id = run("lease", "grant", "10m").out().split(" ", 3)[1];
         var shown = "\"lease\" : \"%s\"".formatted(id);
 
-        run("cas", "a", "1", "--if-absent", "--lease", id);
+        run("put", "a", "1", "--if-absent", "--lease", id);
         run("put", "a", "2", "--keep-lease");
         assertThat(run("get", "a", "-o", "json").out()).contains(shown);
         assertThat(run("watch", "a", "--revision", "2", "--changes", "2", "-o", "json").out())

@@ -110,7 +110,7 @@ class LockCommandIT {
     @Test
     void theCommandCanWriteForAsLongAsTheLockIsHeld() throws Exception {
         var members = TestCluster.endpoint(cluster.alone());
-        var write = " \"$@\" cas k 1 --if-lock-held --timeout 60s -e " + members;
+        var write = " \"$@\" put k 1 --if-lock-held --timeout 60s -e " + members;
         var script = write + "; BALSA_FENCING_TOKEN=1" + write;
         var arguments = new ArrayList<>(List.of("a", "--ttl", "10m", "--", "sh", "-c", script));
         arguments.add("sh");
@@ -122,7 +122,7 @@ class LockCommandIT {
                         "ok, revision 3",
                         "balsa: not written: the lock is no longer held with fencing token 1");
         assertThat(process.waitFor()).isEqualTo(1);
-        assertThat(run(members, "cas", "k", "1", "--if-lock-held").exitCode()).isEqualTo(2);
+        assertThat(run(members, "put", "k", "1", "--if-lock-held").exitCode()).isEqualTo(2);
     }
 
     private static Outcome run(String members, String command, String... arguments) {

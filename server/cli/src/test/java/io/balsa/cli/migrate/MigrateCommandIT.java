@@ -74,8 +74,8 @@ class MigrateCommandIT {
 
         for (var read :
                 List.of(
-                        "range -o json",
-                        "range --revision 6 -o json",
+                        "get --prefix -o json",
+                        "get --prefix --revision 6 -o json",
                         "watch  --prefix --revision 7 --changes 3 -o json")) {
             var asRoot = read + " --user root:secret";
             assertThat(on(target, asRoot)).isEqualTo(on(old, asRoot));
@@ -116,7 +116,7 @@ class MigrateCommandIT {
         on(target, "migrate --switch --from " + old);
 
         writers.forEach(CompletableFuture::join);
-        assertThat(on(target, "range -o json")).isEqualTo(on(old, "range -o json"));
+        assertThat(on(target, "get --prefix -o json")).isEqualTo(on(old, "get --prefix -o json"));
     }
 
     private static CompletableFuture<Void> writeUntilRejected(

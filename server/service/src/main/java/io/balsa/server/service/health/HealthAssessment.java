@@ -43,7 +43,7 @@ final class HealthAssessment {
 
     @SuppressWarnings("InlineFormatString") // It is named for readability.
     private static final String REPLACE =
-            "Stop it, run 'balsa cluster remove %s', and let it join again with an empty data"
+            "Stop it, run 'balsa member remove %s', and let it join again with an empty data"
                     + " directory.";
 
     private static final String REGAIN_QUORUM =

@@ -109,7 +109,7 @@ record JoinCheck(
             return RequestFailure.invalid(
                     ("member %s has already been bootstrapped: it has run as \"%s\" at %s, but this"
                                     + " data directory is empty. Start it with its data,"
-                                    + " remove it ('balsa cluster remove %s'),"
+                                    + " remove it ('balsa member remove %s'),"
                                     + " or set autopilot.enabled on all members")
                             .formatted(id, nameOf(id), address, id));
         }

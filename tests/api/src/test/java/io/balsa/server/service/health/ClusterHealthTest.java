@@ -173,7 +173,7 @@ class ClusterHealthTest {
 
         var health = healthAfter(5, servers.get(1));
         assertThat(summary(health)).isEqualTo("DEGRADED 0, MEMBER_ISOLATED 3");
-        assertThat(health.getProblems(0).getRemedy()).contains("balsa cluster remove 3");
+        assertThat(health.getProblems(0).getRemedy()).contains("balsa member remove 3");
         assertThat(summary(health(wiped))).isEqualTo("UNAVAILABLE 0, MEMBER_ISOLATED 3");
     }
 

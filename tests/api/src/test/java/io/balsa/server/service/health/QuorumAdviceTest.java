@@ -39,7 +39,7 @@ class QuorumAdviceTest {
             assertThat(advice(survivor)).contains("cluster.force_new");
             for (var member : members.cluster().members()) {
                 if (member.isUp()) {
-                    assertThat(advice(member)).doesNotContain("cluster remove", "replace");
+                    assertThat(advice(member)).doesNotContain("member remove", "replace");
                 }
             }
             members.cluster().members().forEach(SimulatedServer::crash);

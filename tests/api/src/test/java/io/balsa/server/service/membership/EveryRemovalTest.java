@@ -39,7 +39,7 @@ class EveryRemovalTest {
         ETCD,
         /// As the console does.
         GATEWAY,
-        /// As the Java client and `balsa cluster remove` do.
+        /// As the Java client and `balsa member remove` do.
         REMOVE,
         CHANGE_MEMBERSHIP,
         OPENRAFT_ROUTE,
