@@ -22,7 +22,6 @@ class MainTest {
             textBlock =
                     """
                     frobnicate                    | Unmatched argument
-                    get                           | Missing required parameter: 'KEY'
                     get a b                       | Unmatched argument
                     get a -o xml                  | but was 'xml'
                     get a -e nowhere              | 'nowhere' is not an endpoint
@@ -36,7 +35,6 @@ class MainTest {
                     bench put --clients 0         | --clients must be 1 to
                     bench put --duration 10       | '10' is not a duration such as 500ms
                     bench put --key-bytes 3       | --key-bytes 3 is too short
-                    bench put --interleave a=h:1  | takes at least two targets
                     demo --members 12             | --members must be 1 to 9
                     demo --members 2 --peer-ports 1,2,3 | --peer-ports lists 3 ports for 2 members
                     serve --log-level loud        | --log-level: logging.level must be one of trace

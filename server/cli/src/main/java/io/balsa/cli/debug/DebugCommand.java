@@ -3,16 +3,17 @@ package io.balsa.cli.debug;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.time.ZoneOffset.UTC;
-import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 
-import io.balsa.cli.member.ChannelBuilders;
 import io.balsa.cli.member.ClientCommandOptions;
+import io.balsa.cli.member.CommandLineClient;
+import io.balsa.cli.member.ConnectionSettings;
 import io.balsa.cli.member.FailureAdvice;
+import io.balsa.cli.member.MemberChannel;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
@@ -23,6 +24,7 @@ import io.balsa.client.ClientOptions;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.Endpoint;
+import io.balsa.client.call.GrpcFailures;
 import io.balsa.server.service.debug.DebugRequests;
 import io.balsa.wire.v1.AdminServiceGrpc;
 import io.balsa.wire.v1.ClusterHealth;
@@ -34,7 +36,6 @@ import io.balsa.wire.v1.DebugServiceGrpc;
 import io.balsa.wire.v1.MemberAddress;
 import io.balsa.wire.v1.MemberStatus;
 import io.balsa.wire.v1.StatusRequest;
-import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
@@ -267,10 +268,8 @@ public final class DebugCommand implements Callable<Integer> {
                         Map.of("status.json", json(status), "health.json", json(probe.health()));
                 return new MemberReport(address, status, files, "");
             } catch (StatusRuntimeException failure) {
-                return missing(address, MemberProbe.reason(failure));
-            } catch (CommandLineFailure
-                    | IllegalArgumentException
-                    | InvalidProtocolBufferException failure) {
+                return missing(address, MemberProbe.reason(address, failure));
+            } catch (IllegalArgumentException | InvalidProtocolBufferException failure) {
                 return missing(address, String.valueOf(failure.getMessage()));
             }
         }
@@ -298,11 +297,8 @@ public final class DebugCommand implements Callable<Integer> {
                     probe.publicMetrics().ifPresent(metrics -> all.put("metrics.txt", metrics));
                     var hint = isUndecided(failure) && !status.getReady() ? NOT_CAUGHT_UP : "";
                     return new MemberReport(
-                            address, status, all, MemberProbe.reason(failure) + hint);
+                            address, status, all, MemberProbe.reason(address, failure) + hint);
                 }
-            } catch (CommandLineFailure unresolved) {
-                return new MemberReport(
-                        address, status, all, String.valueOf(unresolved.getMessage()));
             }
         }
 
@@ -334,14 +330,14 @@ public final class DebugCommand implements Callable<Integer> {
         }
     }
 
-    /// A connection to one member. It does not use the Java client, whose login needs a quorum.
+    /// A connection to one member. It does not log in, because that needs a quorum.
     static final class MemberProbe implements AutoCloseable {
         /// For starting Flight Recorder, and writing its file.
         private static final Duration PROFILE_OVERHEAD = Duration.ofSeconds(20);
 
         private final Endpoint endpoint;
         private final Options options;
-        private final ManagedChannel channel;
+        private final MemberChannel connection;
 
         /// How to call members.
         record Options(
@@ -353,22 +349,19 @@ public final class DebugCommand implements Callable<Integer> {
         MemberProbe(Endpoint endpoint, Options options) {
             this.endpoint = endpoint;
             this.options = options;
-            this.channel =
-                    ChannelBuilders.to(endpoint, options.security)
-                            .maxInboundMessageSize(2 * DebugRequests.BYTES_MAX)
-                            .build();
+            this.connection = new MemberChannel(endpoint, options.security, null, options.token);
         }
 
         /// @throws StatusRuntimeException if the member does not respond
         MemberStatus status() {
-            return AdminServiceGrpc.newBlockingStub(channel)
+            return AdminServiceGrpc.newBlockingStub(connection.channel())
                     .withDeadlineAfter(options.timeout)
                     .status(StatusRequest.getDefaultInstance());
         }
 
         /// @throws StatusRuntimeException if the member does not respond
         ClusterHealth health() {
-            return AdminServiceGrpc.newBlockingStub(channel)
+            return AdminServiceGrpc.newBlockingStub(connection.channel())
                     .withDeadlineAfter(options.timeout)
                     .health(ClusterHealthRequest.getDefaultInstance());
         }
@@ -379,13 +372,9 @@ public final class DebugCommand implements Callable<Integer> {
                     CollectRequest.newBuilder().setProfileMs((int) profile.toMillis()).build();
             var more = profile.isZero() ? profile : profile.plus(PROFILE_OVERHEAD);
             var stub =
-                    DebugServiceGrpc.newBlockingStub(channel)
+                    DebugServiceGrpc.newBlockingStub(connection.channel())
                             .withDeadlineAfter(options.timeout.plus(more));
-            if (options.token != null) {
-                return stub.withInterceptors(ChannelBuilders.bearing(options.token))
-                        .collect(request);
-            }
-            if (options.login != null) {
+            if (options.token == null && options.login != null) {
                 try {
                     return stub.collectWithPassword(
                             CollectWithPasswordRequest.newBuilder()
@@ -407,7 +396,7 @@ public final class DebugCommand implements Callable<Integer> {
             var builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
             var scheme = "http";
             if (options.security instanceof ConnectionSecurity.Tls tls) {
-                builder.sslContext(ChannelBuilders.credentials(tls).context());
+                builder.sslContext(ConnectionSettings.credentials(tls).context());
                 scheme = "https";
             }
             var http = builder.build();
@@ -428,20 +417,14 @@ public final class DebugCommand implements Callable<Integer> {
         }
 
         /// Why a call failed.
-        static String reason(StatusRuntimeException failure) {
-            var status = failure.getStatus();
-            if (status.getCause() instanceof IOException cause) {
-                return requireNonNullElse(cause.getMessage(), cause.toString())
-                        .replaceFirst("(Connection refused): .*", "$1");
-            }
-            return status.getCode() == Status.Code.DEADLINE_EXCEEDED
-                    ? "timed out"
-                    : requireNonNullElse(status.getDescription(), status.getCode().toString());
+        static String reason(String address, StatusRuntimeException failure) {
+            var endpoint = Endpoint.parse(address);
+            return CommandLineClient.reason(endpoint, GrpcFailures.of(failure, endpoint, false));
         }
 
         @Override
         public void close() {
-            channel.shutdownNow();
+            connection.close();
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.balsa.cli.demo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -8,13 +9,15 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.balsa.cli.demo.DemoMember.MemberProcess;
-import io.balsa.cli.member.StatusPoller;
-import io.balsa.cli.member.StatusPoller.PolledStatus;
-import io.balsa.cli.member.StatusPoller.Report;
+import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.OutputOption;
+import io.balsa.client.BalsaClient;
+import io.balsa.client.ClientOptions;
+import io.balsa.client.admin.AsyncAdmin;
+import io.balsa.client.admin.MemberStatus.Role;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -72,7 +76,12 @@ final class Demo {
     int run(@Nullable Path temporary) throws IOException, InterruptedException {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(temporary), "ending"));
         var security = settings.security;
-        try (var reader = new StatusPoller(TIMEOUT, security == null ? null : security.context())) {
+        var options =
+                ClientOptions.of(members.stream().map(DemoMember::client).toList())
+                        .withTimeout(TIMEOUT);
+        try (var client =
+                BalsaClient.of(
+                        security == null ? options : options.withSecurity(security.connection()))) {
             for (var member : members) {
                 Files.createDirectories(member.directory());
                 var tls = security == null ? "" : security.configurationText(member);
@@ -81,7 +90,7 @@ final class Demo {
                 start(member);
             }
             Thread.ofVirtual().start(this::restartOnEnter);
-            watch(reader);
+            watch(client.asyncAdmin());
         } finally {
             hasFailed = true;
         }
@@ -94,15 +103,15 @@ final class Demo {
         var _ = process.end().thenRun(() -> ended.add(process));
     }
 
-    private void watch(StatusPoller reader) throws IOException, InterruptedException {
+    private void watch(AsyncAdmin admin) throws IOException, InterruptedException {
         var start = System.nanoTime();
-        var endpoints = members.stream().map(DemoMember::client).toList();
         while (!stopping.await(POLL_MILLIS, MILLISECONDS)) {
             for (var process = ended.poll(); process != null; process = ended.poll()) {
                 onEnd(process);
             }
             var reports = new TreeMap<Integer, Report>();
-            var polled = reader.reports(endpoints);
+            var pending = members.stream().map(member -> Report.of(admin, member)).toList();
+            var polled = pending.stream().map(CompletableFuture::join).toList();
             members.forEach(member -> reports.put(member.id(), polled.get(member.id() - 1)));
             statusChanges.since(reports).forEach(printer::announce);
             explainOnce(polled);
@@ -115,7 +124,7 @@ final class Demo {
     }
 
     private void explainOnce(List<Report> polled) {
-        var isComplete = polled.stream().allMatch(Report.Known.class::isInstance);
+        var isComplete = polled.stream().allMatch(report -> report.failure == null);
         if (isReady || !statusChanges.isLed() || !isComplete) {
             return;
         }
@@ -126,14 +135,8 @@ final class Demo {
             printer.explain(security.instructions(members.getFirst(), settings.options));
             return;
         }
-        for (var report : polled) {
-            if (report instanceof Report.Known(var state) && state.isLeader()) {
-                var leader = processes.get((int) state.id());
-                if (leader != null) {
-                    printer.explain(instructions(leader));
-                }
-            }
-        }
+        var leader = processes.get(requireNonNull(statusChanges.leadership).member);
+        printer.explain(instructions(requireNonNull(leader)));
     }
 
     /// Commands for a newcomer to try in another terminal.
@@ -246,6 +249,22 @@ final class Demo {
         }
     }
 
+    /// What a member has said of itself.
+    ///
+    /// @param failure why it has said nothing; null if it has responded
+    record Report(@Nullable String failure, boolean isLeader, long term) {
+        static CompletableFuture<Report> of(AsyncAdmin admin, DemoMember member) {
+            return admin.status(member.client())
+                    .handle((status, failure) ->
+                            failure == null
+                                    ? new Report(null, status.role() == Role.LEADER, status.term())
+                                    : new Report(
+                                            CommandLineClient.reason(member.client(), failure),
+                                            false,
+                                            0));
+        }
+    }
+
     /// Compares the members' status with the previous poll, and describes the changes.
     static final class StatusChanges {
         private final Map<Integer, Boolean> reachable = new TreeMap<>();
@@ -253,7 +272,7 @@ final class Demo {
         private boolean isLed;
 
         /// The leader of a term.
-        private record Leadership(long member, long term) {}
+        private record Leadership(int member, long term) {}
 
         /// @param reports the status by member
         List<String> since(Map<Integer, Report> reports) {
@@ -269,7 +288,7 @@ final class Demo {
         }
 
         private void compareReachability(int id, Report report, List<String> messages) {
-            var isReachable = report instanceof Report.Known;
+            var isReachable = report.failure == null;
             var before = reachable.get(id);
             if (before == null && !isReachable) {
                 return; // Not up yet.
@@ -277,8 +296,8 @@ final class Demo {
             reachable.put(id, isReachable);
             if (before != null && before != isReachable) {
                 messages.add(
-                        report instanceof Report.Unknown(var reason)
-                                ? "member %d is unreachable: %s".formatted(id, reason)
+                        !isReachable
+                                ? "member %d is unreachable: %s".formatted(id, report.failure)
                                 : "member %d is reachable again".formatted(id));
             }
         }
@@ -299,15 +318,11 @@ final class Demo {
 
         /// A leader of an earlier term does not know yet that it was replaced.
         private static @Nullable Leadership leadership(Map<Integer, Report> reports) {
-            var latest = (PolledStatus) null;
-            for (var report : reports.values()) {
-                if (report instanceof Report.Known(var state)
-                        && state.isLeader()
-                        && (latest == null || state.term() > latest.term())) {
-                    latest = state;
-                }
-            }
-            return latest == null ? null : new Leadership(latest.id(), latest.term());
+            return reports.entrySet().stream()
+                    .filter(each -> each.getValue().isLeader)
+                    .map(each -> new Leadership(each.getKey(), each.getValue().term))
+                    .max(Comparator.comparingLong(Leadership::term))
+                    .orElse(null);
         }
     }
 

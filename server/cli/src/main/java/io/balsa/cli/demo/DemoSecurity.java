@@ -1,7 +1,6 @@
 package io.balsa.cli.demo;
 
 import io.balsa.cli.auth.AuthCommand.RootUser;
-import io.balsa.cli.member.ChannelBuilders;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.tls.Pki;
 import io.balsa.cli.tls.Pki.Subject;
@@ -17,8 +16,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletionException;
-
-import javax.net.ssl.SSLContext;
 
 /// The certificates and the user `root` of `balsa demo --secure`.
 record DemoSecurity(Pki pki) {
@@ -54,10 +51,6 @@ record DemoSecurity(Pki pki) {
     /// The section for a member's configuration file.
     String configurationText(DemoMember member) {
         return "%n[tls]%ndir = '%s'%n".formatted(pki.member(name(member)).path());
-    }
-
-    SSLContext context() {
-        return ChannelBuilders.credentials(connection()).context();
     }
 
     void enableAuthentication(DemoMember member) {
@@ -97,7 +90,7 @@ record DemoSecurity(Pki pki) {
                 .formatted(pki.root(), options, member.client());
     }
 
-    private ConnectionSecurity.Tls connection() {
+    ConnectionSecurity.Tls connection() {
         var root = pki.client(RootUser.NAME);
         var own = root.own(Port.CLIENT);
         return new ConnectionSecurity.Tls(

@@ -21,7 +21,10 @@ import io.balsa.client.Endpoint;
 import io.balsa.server.process.TlsDirectory;
 import io.balsa.server.process.TlsDirectory.Port;
 import io.balsa.tls.CertificateNames;
+import io.balsa.tls.Credentials;
 import io.balsa.tls.Pem;
+import io.balsa.tls.TlsException;
+import io.balsa.tls.TlsFiles;
 
 import org.jspecify.annotations.Nullable;
 
@@ -123,7 +126,7 @@ public final class ConnectionSettings {
             }
             return new ConnectionSecurity.Plaintext();
         }
-        var _ = ChannelBuilders.credentials(tls);
+        var _ = credentials(tls);
         return tls;
     }
 
@@ -240,5 +243,17 @@ public final class ConnectionSettings {
                 .withSecurity(security())
                 .withAdminToken(adminToken())
                 .withLogin(login());
+    }
+
+    /// Loads the files of a client.
+    ///
+    /// @throws CommandLineFailure if a file cannot be used; the message says why
+    public static Credentials credentials(ConnectionSecurity.Tls tls) {
+        try {
+            return Credentials.loadOnce(
+                    TlsFiles.ofClient(tls.authorities(), tls.certificate(), tls.key()));
+        } catch (TlsException broken) {
+            throw CommandLineFailure.usage(String.valueOf(broken.getMessage()));
+        }
     }
 }

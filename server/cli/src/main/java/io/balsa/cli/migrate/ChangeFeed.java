@@ -102,7 +102,7 @@ final class ChangeFeed {
     /// Returns false if the watcher has ended.
     private boolean take(Message message) {
         if (message.failure != null) {
-            if (!EtcdConnection.isTransient(message.failure)) {
+            if (!source.isTransient(message.failure)) {
                 throw source.explain(message.failure);
             }
             return false;

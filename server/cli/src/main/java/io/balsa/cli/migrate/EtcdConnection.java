@@ -2,21 +2,20 @@ package io.balsa.cli.migrate;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.cli.member.ChannelBuilders;
 import io.balsa.cli.member.ConnectionSettings;
+import io.balsa.cli.member.MemberChannel;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.client.AdminToken;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.Endpoint;
+import io.balsa.client.call.GrpcFailures;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.StatusRequest;
 import io.balsa.wire.etcd.StatusResponse;
 import io.grpc.Channel;
-import io.grpc.ClientInterceptors;
-import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.AbstractBlockingStub;
@@ -27,7 +26,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -38,21 +36,7 @@ final class EtcdConnection implements AutoCloseable {
     /// The timeout of one attempt.
     static final Duration CALL_TIME = Duration.ofSeconds(10);
 
-    /// Pings end the calls without a deadline if their member falls silent.
-    private static final long KEEP_ALIVE_SECONDS = 10;
-
     private static final long PAUSE_MILLIS = 50;
-
-    /// Transient failures: a retry may succeed, on another member or later. etcd reports some of
-    /// its timeouts as `UNKNOWN`.
-    private static final Set<Status.Code> TRANSIENT =
-            Set.of(
-                    Status.Code.UNAVAILABLE,
-                    Status.Code.DEADLINE_EXCEEDED,
-                    Status.Code.CANCELLED,
-                    Status.Code.UNAUTHENTICATED,
-                    Status.Code.UNKNOWN,
-                    Status.Code.ABORTED);
 
     private final String name;
     private final List<Endpoint> endpoints;
@@ -64,8 +48,7 @@ final class EtcdConnection implements AutoCloseable {
 
     // Guarded by this.
     private int turn;
-    private @Nullable ManagedChannel channel;
-    private @Nullable Channel authenticated;
+    private @Nullable MemberChannel current;
 
     /// @param name the cluster's name in messages
     /// @param timeout how long a call is retried before the cluster counts as unavailable
@@ -109,9 +92,8 @@ final class EtcdConnection implements AutoCloseable {
     <T> T retry(Function<Channel, T> attempt) {
         var failingSince = OptionalLong.empty();
         while (true) {
-            Channel member = null;
+            var member = channel();
             try {
-                member = connect();
                 return attempt.apply(member);
             } catch (StatusRuntimeException failure) {
                 var since = failingSince.orElseGet(System::nanoTime);
@@ -143,36 +125,30 @@ final class EtcdConnection implements AutoCloseable {
         return call(KVGrpc::newBlockingStub, keys -> keys.range(nothing)).getHeader().getRevision();
     }
 
-    /// The channel to the current member, or to the next one at which the login succeeds.
-    ///
-    /// @throws CommandLineFailure if the login is rejected, or no member responds in time
-    Channel channel() {
-        return retry(member -> member);
-    }
-
-    private synchronized Channel connect() {
-        if (authenticated == null) {
-            close();
-            channel = open(endpoints.get(turn++ % endpoints.size()));
-            authenticated =
-                    login == null
-                            ? channel
-                            : ClientInterceptors.intercept(
-                                    channel, ChannelBuilders.logIn(channel, login, CALL_TIME));
+    /// The channel to the current member.
+    synchronized Channel channel() {
+        if (current == null) {
+            var endpoint = endpoints.get(turn++ % endpoints.size());
+            current = new MemberChannel(endpoint, security, login, adminToken);
         }
-        return authenticated;
+        return current.channel();
     }
 
     /// Disconnects from a member, unless another call has done so. The next call goes to another
     /// one, and logs in again.
-    synchronized void leave(@Nullable Channel member) {
-        if (Objects.equals(member, authenticated)) {
+    synchronized void leave(Channel member) {
+        if (current != null && member.equals(current.channel())) {
             close();
         }
     }
 
-    static boolean isTransient(Throwable failure) {
-        return TRANSIENT.contains(Status.fromThrowable(failure).getCode());
+    /// Whether a retry may succeed, on another member or later. etcd reports some of its timeouts
+    /// as `UNKNOWN`.
+    boolean isTransient(Throwable failure) {
+        var code = Status.fromThrowable(failure).getCode();
+        return code == Status.Code.UNKNOWN
+                || code == Status.Code.ABORTED
+                || GrpcFailures.of(failure, endpoints.getFirst(), false).reason().isTransient();
     }
 
     CommandLineFailure explain(Throwable failure) {
@@ -192,23 +168,12 @@ final class EtcdConnection implements AutoCloseable {
         }
     }
 
-    private ManagedChannel open(Endpoint endpoint) {
-        var builder =
-                ChannelBuilders.to(endpoint, security)
-                        .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-                        .maxInboundMessageSize(Integer.MAX_VALUE);
-        return adminToken == null
-                ? builder.build()
-                : builder.intercept(ChannelBuilders.bearing(adminToken)).build();
-    }
-
     @Override
     public synchronized void close() {
-        if (channel != null) {
-            channel.shutdownNow();
+        if (current != null) {
+            current.close();
         }
-        channel = null;
-        authenticated = null;
+        current = null;
     }
 
     /// Keys with a meaning in etcd's requests.

@@ -144,7 +144,6 @@ final class SnapshotCopy {
             balsa.call(
                     AuthGrpc::newBlockingStub,
                     stub -> stub.authEnable(AuthEnableRequest.getDefaultInstance()));
-            balsa.leave(balsa.channel());
         }
         report.accept(
                 "copied %d users and %d roles%s"

@@ -6,6 +6,7 @@ import io.balsa.cli.CliRunner;
 import io.balsa.cli.FakeEtcdServer;
 import io.balsa.cli.terminal.Json;
 import io.balsa.raft.testkit.certificate.TestAuthority;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 class BenchCommandIT {
     private FakeEtcdServer server;
@@ -137,35 +139,35 @@ class BenchCommandIT {
     }
 
     @Test
-    void comparesTargetsInAlternatingRounds() throws Exception {
-        try (var other = new FakeEtcdServer()) {
-            var targets = "one=%s,two=%s".formatted(server.endpoint(), other.endpoint());
-            var outcome =
-                    CliRunner.run(
-                            "bench",
-                            "put",
-                            "--interleave",
-                            targets,
-                            "--rounds",
-                            "3",
-                            "-o",
-                            "json",
-                            "--requests",
-                            "20",
-                            "--clients",
-                            "2",
-                            "--warmup",
-                            "0s");
+    void keepsExactlyAsManyRequestsInFlightAsThereAreClients() throws Exception {
+        server.hold();
+        var outcome =
+                CompletableFuture.supplyAsync(() ->
+                        bench(
+                                "put",
+                                "-n",
+                                "100",
+                                "-c",
+                                "7",
+                                "--connections",
+                                "3",
+                                "--timeout",
+                                "60s"));
+        TestCluster.await(() -> server.inFlight.get() == 7);
+        server.release();
 
-            assertThat(outcome.exitCode()).isZero();
-            var json = Json.parse(outcome.out());
-            assertThat(json.get("rounds"))
-                    .extracting(round -> round.get("target").asText())
-                    .containsExactly("one", "two", "one", "two", "one", "two");
-            assertThat(json.at("/medians/two/ratio_of_one_throughput").asDouble()).isPositive();
-            assertThat(server.puts).hasValue(60);
-            assertThat(other.puts).hasValue(60);
-        }
+        assertThat(outcome.join().exitCode()).isZero();
+        assertThat(server.inFlightMax).hasValue(7);
+        assertThat(server.puts).hasValue(100);
+    }
+
+    @Test
+    void sendsNothingMoreAfterItsDuration() throws Exception {
+        server.hold();
+
+        bench("put", "-c", "4", "--duration", "1ms", "--timeout", "3s");
+
+        assertThat(server.puts.get()).isLessThanOrEqualTo(4);
     }
 
     private CliRunner.Outcome bench(String operation, String... options) {

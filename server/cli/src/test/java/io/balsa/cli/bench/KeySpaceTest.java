@@ -3,8 +3,6 @@ package io.balsa.cli.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.cli.bench.BenchPlan.KeySpace;
-
 import org.junit.jupiter.api.Test;
 
 import java.util.stream.IntStream;

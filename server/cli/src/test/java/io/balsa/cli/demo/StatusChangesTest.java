@@ -2,9 +2,8 @@ package io.balsa.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.cli.demo.Demo.Report;
 import io.balsa.cli.demo.Demo.StatusChanges;
-import io.balsa.cli.member.StatusPoller.PolledStatus;
-import io.balsa.cli.member.StatusPoller.Report;
 
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 class StatusChangesTest {
-    private static final Report DOWN = new Report.Unknown("connection refused");
+    private static final Report DOWN = new Report("connection refused", false, 0);
 
     private final StatusChanges statusChanges = new StatusChanges();
 
@@ -24,40 +23,36 @@ class StatusChangesTest {
 
     @Test
     void reportsTheLeader() {
-        assertThat(statusChanges.since(Map.of(1, leader(1, 2), 2, follower(2, 2))))
+        assertThat(statusChanges.since(Map.of(1, leader(2), 2, follower(2))))
                 .containsExactly("member 1 is the leader in term 2");
         assertThat(statusChanges.isLed()).isTrue();
-        assertThat(statusChanges.since(Map.of(1, leader(1, 2), 2, follower(2, 2)))).isEmpty();
+        assertThat(statusChanges.since(Map.of(1, leader(2), 2, follower(2)))).isEmpty();
     }
 
     @Test
     void reportsALostLeaderAndItsSuccessor() {
-        statusChanges.since(Map.of(1, leader(1, 2), 2, follower(2, 2)));
+        statusChanges.since(Map.of(1, leader(2), 2, follower(2)));
 
-        assertThat(statusChanges.since(Map.of(1, DOWN, 2, follower(2, 2))))
+        assertThat(statusChanges.since(Map.of(1, DOWN, 2, follower(2))))
                 .containsExactly(
                         "member 1 is unreachable: connection refused", "there is no leader");
-        assertThat(statusChanges.since(Map.of(1, DOWN, 2, leader(2, 3))))
+        assertThat(statusChanges.since(Map.of(1, DOWN, 2, leader(3))))
                 .containsExactly("member 2 is the leader in term 3");
-        assertThat(statusChanges.since(Map.of(1, follower(1, 3), 2, leader(2, 3))))
+        assertThat(statusChanges.since(Map.of(1, follower(3), 2, leader(3))))
                 .containsExactly("member 1 is reachable again");
     }
 
     @Test
     void aLeaderOfAnEarlierTermDoesNotCount() {
-        assertThat(statusChanges.since(Map.of(1, leader(1, 2), 2, leader(2, 3))))
+        assertThat(statusChanges.since(Map.of(1, leader(2), 2, leader(3))))
                 .isEqualTo(List.of("member 2 is the leader in term 3"));
     }
 
-    private static Report leader(long id, long term) {
-        return report(id, "Leader", term);
+    private static Report leader(long term) {
+        return new Report(null, true, term);
     }
 
-    private static Report follower(long id, long term) {
-        return report(id, "Follower", term);
-    }
-
-    private static Report report(long id, String role, long term) {
-        return new Report.Known(new PolledStatus(id, role, term));
+    private static Report follower(long term) {
+        return new Report(null, false, term);
     }
 }

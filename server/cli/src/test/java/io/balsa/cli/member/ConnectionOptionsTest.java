@@ -126,7 +126,9 @@ class ConnectionOptionsTest {
         assertThat(settings.security())
                 .isInstanceOfSatisfying(
                         Tls.class,
-                        tls -> assertThat(ChannelBuilders.credentials(tls).expiry()).isPresent());
+                        tls ->
+                                assertThat(ConnectionSettings.credentials(tls).expiry())
+                                        .isPresent());
         assertThat(settings.adminToken()).isEqualTo(new AdminToken("0123456789abcdef"));
     }
 

@@ -61,9 +61,10 @@ class EtcdConnectionIT {
         var settings = new ConnectionOptions().settings(variables);
         try (var connection =
                 new EtcdConnection("etcd", settings, settings.login(), TestCluster.TIMEOUT)) {
-            var leases = LeaseGrpc.newBlockingStub(connection.channel());
-            assertThat(leases.leaseLeases(LeaseLeasesRequest.getDefaultInstance()).getLeasesList())
-                    .isEmpty();
+            var request = LeaseLeasesRequest.getDefaultInstance();
+            var response =
+                    connection.call(LeaseGrpc::newBlockingStub, stub -> stub.leaseLeases(request));
+            assertThat(response.getLeasesList()).isEmpty();
         }
     }
 }
