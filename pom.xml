@@ -47,9 +47,7 @@
     <module>integrations/spring</module>
     <module>integrations/spring-boot</module>
     <module>integrations/vertx</module>
-    <module>examples/replicated-counter</module>
-    <module>examples/matching-engine</module>
-    <module>examples/sharded-kv</module>
+    <module>examples</module>
     <module>benchmarks</module>
     <module>tests/architecture</module>
   </modules>
@@ -940,13 +938,9 @@
         </property>
       </activation>
       <modules>
-        <module>tests/raft</module>
         <module>tests/integration</module>
-        <module>tests/windows</module>
         <module>tests/scenarios</module>
-        <module>tests/api</module>
         <module>tests/simulation</module>
-        <module>tests/report</module>
       </modules>
     </profile>
     <profile>

@@ -46,7 +46,7 @@ jobs:
       # What Java teams run on their own machines: the library, the embedded member and the JUnit extension.
       - run: >
           mvn -B -ntp verify -DskipChecks -am
-          -pl examples/replicated-counter,examples/sharded-kv,integrations/junit,server/embedded,tests/windows
+          -pl examples,integrations/junit,server/embedded,tests/integration
           -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
           -Dit.test=BalsaClusterIT,BankIT,OperationsIT,RaftHostIT,RaftMemberIT,ShardedStoreIT,WindowsIT
 

@@ -10,12 +10,13 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-integration-tests</artifactId>
-  <description>Runs the integration tests of the TCP and gRPC transports, the server, the client and the CLI.</description>
+  <description>The tests of the Raft library that need its test kit, and the integration tests of the gRPC transport, the server, the client and the CLI.</description>
 
   <properties>
     <unpublished>true</unpublished>
     <!-- Classes at a time. These tests mostly wait for elections and timeouts. -->
     <it.parallelism>6</it.parallelism>
+    <windows.rules>-Djava.nio.file.spi.DefaultFileSystemProvider=io.balsa.windows.WindowsRules</windows.rules>
   </properties>
 
   <dependencies>
@@ -23,13 +24,6 @@
     <dependency>
       <groupId>io.balsa</groupId>
       <artifactId>balsa-server</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-tests</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
@@ -93,6 +87,46 @@
       <artifactId>balsa-s3</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-raft-unshaded</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-embedded-unshaded</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-junit</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.lucene</groupId>
+      <artifactId>lucene-core</artifactId>
+      <version>${lucene.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- Only for its mock file systems. -->
+    <dependency>
+      <groupId>org.apache.lucene</groupId>
+      <artifactId>lucene-test-framework</artifactId>
+      <version>${lucene.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -100,23 +134,64 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <dependenciesToScan>
-            <dependency>io.balsa:*:test-jar</dependency>
-          </dependenciesToScan>
-          <properties>
-            <configurationParameters>
-              ${junit.timeouts}
-              junit.jupiter.execution.parallel.enabled = true
-              junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
-              junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = ${it.parallelism}
-              junit.jupiter.execution.parallel.mode.classes.default = concurrent
-              junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
-            </configurationParameters>
-          </properties>
-        </configuration>
+        <executions>
+          <execution>
+            <id>default</id>
+            <configuration>
+              <dependenciesToScan>
+                <dependency>io.balsa:*:test-jar</dependency>
+              </dependenciesToScan>
+              <excludes>
+                <exclude>**/*$*</exclude>
+                <exclude>WindowsIT</exclude>
+              </excludes>
+              <properties>
+                <configurationParameters>
+                  ${junit.timeouts}
+                  junit.jupiter.execution.parallel.enabled = true
+                  junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
+                  junit.jupiter.execution.parallel.config.strategy = fixed
+                  junit.jupiter.execution.parallel.config.fixed.parallelism = ${it.parallelism}
+                  junit.jupiter.execution.parallel.mode.classes.default = concurrent
+                  junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
+                </configurationParameters>
+              </properties>
+            </configuration>
+          </execution>
+          <!-- Members, hosts and the JUnit extension on a file system with Windows' rules. -->
+          <execution>
+            <id>windows</id>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+            <configuration>
+              <argLine>${argLine} ${windows.rules}</argLine>
+              <includes>
+                <include>RaftHostIT</include>
+                <include>RaftMemberIT</include>
+                <include>WindowsIT</include>
+              </includes>
+              <reportsDirectory>${project.build.directory}/windows-reports</reportsDirectory>
+              <summaryFile>${project.build.directory}/windows-reports/failsafe-summary.xml</summaryFile>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>on-windows</id>
+      <activation>
+        <os>
+          <family>windows</family>
+        </os>
+      </activation>
+      <properties>
+        <windows.rules />
+      </properties>
+    </profile>
+  </profiles>
 </project>

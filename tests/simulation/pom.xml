@@ -10,10 +10,11 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-verification</artifactId>
-  <description>Simulation of Raft groups and of whole clusters, exhaustive exploration, and mutation testing.</description>
+  <description>Tests in virtual time: the server's APIs, faults in Raft groups and whole clusters, exhaustive exploration, and mutation testing.</description>
 
   <properties>
     <unpublished>true</unpublished>
+    <skipTests>false</skipTests>
     <test.classes>concurrent</test.classes>
     <!-- The optimizing JIT compiler pays off only after minutes: it doubles a build's CPU time. -->
     <long.test.jvm>-XX:+UseSerialGC</long.test.jvm>
@@ -57,14 +58,38 @@
       <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Shares its logging configuration for tests. -->
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-server</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-sdk-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.swagger.parser.v3</groupId>
+      <artifactId>swagger-parser-v3</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <profiles>
     <!--
-      Like tests/api, and after it.
+      Simulations use every core, so they wait for the tests that have real timeouts, and then
+      print the summary of all tests. The dependencies only order the build.
     -->
     <profile>
-      <id>after-real-time-tests</id>
+      <id>last</id>
       <activation>
         <property>
           <name>!test</name>
@@ -73,12 +98,64 @@
       <dependencies>
         <dependency>
           <groupId>io.balsa</groupId>
-          <artifactId>balsa-api-tests</artifactId>
+          <artifactId>balsa-integration-tests</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.balsa</groupId>
+          <artifactId>balsa-scenarios</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.balsa</groupId>
+          <artifactId>balsa-architecture</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.balsa</groupId>
+          <artifactId>balsa-benchmarks</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.balsa</groupId>
+          <artifactId>balsa-examples</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>
         </dependency>
       </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>summary</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${skipTests}</skip>
+                  <executable>${project.basedir}/../../scripts/test-summary.sh</executable>
+                  <arguments>
+                    <argument>${maven.build.timestamp}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- The exhaustive checks with large bounds. -->
     <profile>

@@ -24,22 +24,16 @@ class ModuleDependenciesTest {
     private static final List<String> UNRESTRICTED =
             List.of(
                     "tests/simulation",
-                    "tests/api",
                     "tests/scenarios",
                     "tests/integration",
-                    "tests/report",
                     "benchmarks",
                     "tests/architecture",
                     "tests/static-analysis",
-                    "examples/replicated-counter",
-                    "examples/matching-engine",
-                    "examples/sharded-kv",
+                    "examples",
                     "integrations/bom",
                     "deploy/packages",
                     "deploy/shaded-client",
                     "deploy/shaded-raft",
-                    "tests/raft",
-                    "tests/windows",
                     "deploy/shaded-embedded");
 
     @ParameterizedTest

@@ -46,7 +46,7 @@ class RaftApiTest {
         var internal = Pattern.compile("import io\\.balsa\\.raft\\.(?!model\\.|spi\\.)[a-z]");
 
         for (var file : SourceTree.withExtension("java")) {
-            if (SourceTree.name(file).matches("examples/.*/src/main/.*")) {
+            if (SourceTree.name(file).matches("examples/src/main/.*")) {
                 assertThat(Files.readString(file))
                         .as(SourceTree.name(file))
                         .doesNotContainPattern(internal);

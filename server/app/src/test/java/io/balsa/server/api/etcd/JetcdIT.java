@@ -36,7 +36,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /// Calls each etcd service with jetcd over real sockets, as a check by a client that was not
-/// written for Balsa. The details of the services are tested in virtual time, in tests/api.
+/// written for Balsa. The details of the services are tested in virtual time, in tests/simulation.
 class JetcdIT {
     @RegisterExtension final TestMembers members = new TestMembers();
 
