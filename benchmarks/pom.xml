@@ -31,15 +31,15 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-grpc</artifactId>
+      <artifactId>balsa-raft-transport-grpc</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-server</artifactId>
+      <artifactId>balsa-app</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-wire</artifactId>
+      <artifactId>balsa-api</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>

@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-wire</artifactId>
+      <artifactId>balsa-api</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
@@ -128,7 +128,7 @@
     <!-- Real members for the tests. -->
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-server</artifactId>
+      <artifactId>balsa-app</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -85,7 +85,7 @@
               <exclude>com.google.protobuf:protobuf-java</exclude>
               <exclude>io.balsa:balsa-client-unshaded</exclude>
               <exclude>io.balsa:balsa-tls</exclude>
-              <exclude>io.balsa:balsa-wire</exclude>
+              <exclude>io.balsa:balsa-api</exclude>
               <exclude>io.grpc:grpc-api</exclude>
               <exclude>io.grpc:grpc-core</exclude>
               <exclude>io.grpc:grpc-netty</exclude>

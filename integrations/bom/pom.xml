@@ -38,7 +38,7 @@
       </dependency>
       <dependency>
         <groupId>io.balsa</groupId>
-        <artifactId>balsa-wire</artifactId>
+        <artifactId>balsa-api</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -103,12 +103,12 @@
       </dependency>
       <dependency>
         <groupId>io.balsa</groupId>
-        <artifactId>balsa-raft-grpc</artifactId>
+        <artifactId>balsa-raft-transport-grpc</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.balsa</groupId>
-        <artifactId>balsa-raft-http</artifactId>
+        <artifactId>balsa-raft-transport-http</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -123,7 +123,7 @@
       </dependency>
       <dependency>
         <groupId>io.balsa</groupId>
-        <artifactId>balsa-kv-store</artifactId>
+        <artifactId>balsa-store</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -133,7 +133,7 @@
       </dependency>
       <dependency>
         <groupId>io.balsa</groupId>
-        <artifactId>balsa-server</artifactId>
+        <artifactId>balsa-app</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

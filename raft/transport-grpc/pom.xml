@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>balsa-raft-grpc</artifactId>
+  <artifactId>balsa-raft-transport-grpc</artifactId>
   <description>Carries messages between members over gRPC.</description>
 
   <properties>

@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>balsa-raft-http</artifactId>
+  <artifactId>balsa-raft-transport-http</artifactId>
   <description>Carries messages between members over HTTP/1.1.</description>
 
   <properties>
@@ -95,7 +95,7 @@
     <!-- For the tests of mismatched protocols. -->
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-grpc</artifactId>
+      <artifactId>balsa-raft-transport-grpc</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>balsa-wire</artifactId>
+  <artifactId>balsa-api</artifactId>
   <description>Balsa's gRPC contracts and the stubs generated from them.</description>
 
   <properties>

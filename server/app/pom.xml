@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>balsa-server</artifactId>
+  <artifactId>balsa-app</artifactId>
   <description>Configuration, client APIs and the wiring of a member.</description>
 
   <properties>
@@ -21,11 +21,11 @@
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-grpc</artifactId>
+      <artifactId>balsa-raft-transport-grpc</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-http</artifactId>
+      <artifactId>balsa-raft-transport-http</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
@@ -41,11 +41,11 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-kv-store</artifactId>
+      <artifactId>balsa-store</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-wire</artifactId>
+      <artifactId>balsa-api</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>

@@ -29,7 +29,7 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-server</artifactId>
+      <artifactId>balsa-app</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
@@ -37,7 +37,7 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-wire</artifactId>
+      <artifactId>balsa-api</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -24,7 +24,7 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-server</artifactId>
+      <artifactId>balsa-app</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>

@@ -19,7 +19,7 @@
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-kv-store</artifactId>
+      <artifactId>balsa-store</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
@@ -29,7 +29,7 @@
     <!-- Only for the messages that etcd's snapshot files contain: without gRPC. -->
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-wire</artifactId>
+      <artifactId>balsa-api</artifactId>
     </dependency>
     <dependency>
       <groupId>com.auth0</groupId>

@@ -9,13 +9,13 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>balsa-kv-store</artifactId>
+  <artifactId>balsa-store</artifactId>
   <description>The replicated key-value store: an ordered map with revisions.</description>
 
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-wire</artifactId>
+      <artifactId>balsa-api</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>

@@ -15,7 +15,7 @@
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-server</artifactId>
+      <artifactId>balsa-app</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>

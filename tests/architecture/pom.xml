@@ -50,27 +50,27 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-grpc</artifactId>
+      <artifactId>balsa-raft-transport-grpc</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-http</artifactId>
+      <artifactId>balsa-raft-transport-http</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-kv-store</artifactId>
+      <artifactId>balsa-store</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-wire</artifactId>
+      <artifactId>balsa-api</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-server</artifactId>
+      <artifactId>balsa-app</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>balsa-integration-tests</artifactId>
+  <artifactId>balsa-integration</artifactId>
   <description>The tests of the Raft library that need its test kit, and the integration tests of the gRPC transport, the server, the client and the CLI.</description>
 
   <properties>
@@ -23,14 +23,14 @@
     <!-- The tests. -->
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-server</artifactId>
+      <artifactId>balsa-app</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-grpc</artifactId>
+      <artifactId>balsa-raft-transport-grpc</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

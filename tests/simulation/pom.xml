@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>balsa-verification</artifactId>
+  <artifactId>balsa-simulation</artifactId>
   <description>Tests in virtual time: the server's APIs, faults in Raft groups and whole clusters, exhaustive exploration, and mutation testing.</description>
 
   <properties>
@@ -38,7 +38,7 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-kv-store</artifactId>
+      <artifactId>balsa-store</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -61,7 +61,7 @@
     <!-- Shares its logging configuration for tests. -->
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-server</artifactId>
+      <artifactId>balsa-app</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
@@ -98,7 +98,7 @@
       <dependencies>
         <dependency>
           <groupId>io.balsa</groupId>
-          <artifactId>balsa-integration-tests</artifactId>
+          <artifactId>balsa-integration</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>

@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>balsa-checks</artifactId>
+  <artifactId>balsa-static-analysis</artifactId>
   <packaging>pom</packaging>
   <description>Runs Error Prone and NullAway over all modules in one compilation.</description>
 

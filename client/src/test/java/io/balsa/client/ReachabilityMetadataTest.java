@@ -35,7 +35,7 @@ class ReachabilityMetadataTest {
     private static final Path METADATA =
             Path.of(
                     "../server/api/src/main/resources/META-INF/native-image",
-                    "io.balsa/balsa-wire/reflect-config.json");
+                    "io.balsa/balsa-api/reflect-config.json");
 
     @Test
     void usesNoReflection() throws Exception {
