@@ -7,7 +7,6 @@ import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.segment.SegmentedLog;
-import io.balsa.raft.log.snapshot.MemorySnapshots;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.GroupId;
@@ -174,7 +173,7 @@ public final class RaftMemberBuilder<R> extends HostBuilder<RaftMemberBuilder<R>
             throws IOException {
         if (directory == null) {
             return new Stores(
-                    opened.add(log == null ? new MemoryLog() : log), new MemorySnapshots());
+                    opened.add(log == null ? new MemoryLog() : log), DiskSnapshots.inMemory());
         }
         if (log != null) {
             return new Stores(

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// A [Disk] on the heap, for tests and tools that need nothing to be durable. Thread-safe.
+/// A [Disk] on the heap, for data that need not be durable. Thread-safe.
 public final class MemoryDisk implements Disk {
     private final NavigableMap<String, Content> files = new TreeMap<>();
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 
-/// Rules shared by all snapshot stores, for use in custom implementations.
+/// The rules by which snapshots and their deltas follow each other.
 public final class SnapshotRules {
     private SnapshotRules() {}
 

@@ -3,8 +3,7 @@
 /// Start with [SnapshotStore], the contract. A new snapshot is either written here
 /// ([SnapshotStore.SnapshotDraft]) or received from another member
 /// ([SnapshotStore.IncomingSnapshot]). When finished, it is a [SnapshotFile] and never changes.
-/// `DiskSnapshots` is the durable store, described in docs/internals/snapshot-format.md.
-/// [MemorySnapshots] keeps them in memory.
+/// `DiskSnapshots` implements it, as docs/internals/snapshot-format.md describes.
 @NullMarked
 package io.balsa.raft.log.snapshot;
 

@@ -11,7 +11,7 @@ import io.balsa.raft.StateView;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.MemoryLog;
-import io.balsa.raft.log.snapshot.MemorySnapshots;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipEntry;
@@ -44,7 +44,7 @@ class ApplierTest {
     private StateMachine<Integer> machine = (_, command) -> (int) command.get();
     private final Applier<Integer> applier =
             applier(
-                    setup(new MemorySnapshots(), (id, command) -> machine.apply(id, command)),
+                    setup(DiskSnapshots.inMemory(), (id, command) -> machine.apply(id, command)),
                     null);
 
     @Test
@@ -128,7 +128,7 @@ class ApplierTest {
     /// (OpenRaft issue 1761).
     @Test
     void failsCommandsThatAnInstalledSnapshotCovers() throws IOException {
-        var snapshots = new MemorySnapshots();
+        var snapshots = DiskSnapshots.inMemory();
         var setup = setup(snapshots, new Restorable());
         var installing = applier(setup, null);
         var held = expect(installing, new EntryId(1, 5));
@@ -149,7 +149,7 @@ class ApplierTest {
 
     @Test
     void countsForItsNextSnapshotOnlyWhatCameAfterOneThatWasInstalled() throws IOException {
-        var snapshots = new MemorySnapshots();
+        var snapshots = DiskSnapshots.inMemory();
         var setup = setup(snapshots, new Restorable());
         var builder = new SnapshotBuilder(snapshots, SnapshotPolicy.everyEntries(3), _ -> {});
         var installing = applier(setup, builder);
@@ -176,7 +176,7 @@ class ApplierTest {
     }
 
     private static RaftSetup<Integer> setup(
-            MemorySnapshots snapshots, StateMachine<Integer> machine) {
+            DiskSnapshots snapshots, StateMachine<Integer> machine) {
         var environment =
                 new RaftSetup.Environment(
                         new ManualRuntime(),
@@ -188,7 +188,7 @@ class ApplierTest {
         return RaftSetup.of(MemberId.of(1), TIMING, null, environment, machine);
     }
 
-    private static SnapshotMetadata finish(MemorySnapshots snapshots, EntryId last)
+    private static SnapshotMetadata finish(DiskSnapshots snapshots, EntryId last)
             throws IOException {
         var membership = new MembershipEntry(new EntryId(1, 1), LocalGroup.voters(1));
         var metadata = new SnapshotMetadata(last, membership);

@@ -14,7 +14,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.core.Event;
 import io.balsa.raft.log.disk.FileDisk;
-import io.balsa.raft.log.snapshot.MemorySnapshots;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;
@@ -53,8 +52,8 @@ class TransferTest {
     private final TransferGroup group = new TransferGroup();
     private final MemoryFiles offered = new MemoryFiles();
     private final MemoryFiles received = new MemoryFiles();
-    private Member leader = group.new Member(1, new MemorySnapshots(), offered, LIMITS);
-    private Member follower = group.new Member(2, new MemorySnapshots(), received, LIMITS);
+    private Member leader = group.new Member(1, DiskSnapshots.inMemory(), offered, LIMITS);
+    private Member follower = group.new Member(2, DiskSnapshots.inMemory(), received, LIMITS);
 
     TransferTest() throws IOException {
         leader.takeSnapshot(LAST);
@@ -72,7 +71,7 @@ class TransferTest {
     }
 
     private Member another(long id) {
-        return group.new Member(id, new MemorySnapshots(), new MemoryFiles(), LIMITS);
+        return group.new Member(id, DiskSnapshots.inMemory(), new MemoryFiles(), LIMITS);
     }
 
     private void transfer() {
@@ -273,7 +272,7 @@ class TransferTest {
         copies.add("file", add("file", 4_500));
         offered.isReadable = false;
         assertFails();
-        group.new Member(4, new MemorySnapshots(), copies, LIMITS);
+        group.new Member(4, DiskSnapshots.inMemory(), copies, LIMITS);
 
         transfer();
     }

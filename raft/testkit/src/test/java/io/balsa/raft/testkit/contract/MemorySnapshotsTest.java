@@ -1,12 +1,12 @@
 package io.balsa.raft.testkit.contract;
 
-import io.balsa.raft.log.snapshot.MemorySnapshots;
 import io.balsa.raft.log.snapshot.SnapshotStore;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 
 class MemorySnapshotsTest extends SnapshotStoreContract {
     @Override
     protected SnapshotStore open() {
-        return new MemorySnapshots();
+        return DiskSnapshots.inMemory();
     }
 
     @Override

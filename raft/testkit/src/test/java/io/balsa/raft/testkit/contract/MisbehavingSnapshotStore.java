@@ -1,13 +1,13 @@
 package io.balsa.raft.testkit.contract;
 
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.snapshot.MemorySnapshots;
 import io.balsa.raft.log.snapshot.SnapshotFile;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
 import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
 import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotDraft;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 
 /// A snapshot store that accepts everything, and returns what the test says.
 final class MisbehavingSnapshotStore implements SnapshotStore {
-    private final MemorySnapshots snapshots = new MemorySnapshots();
+    private final DiskSnapshots snapshots = DiskSnapshots.inMemory();
     boolean forgetsTheLatest;
     boolean movesHalfOfTheBytes;
     UnaryOperator<SnapshotId> id = UnaryOperator.identity();
@@ -32,13 +32,13 @@ final class MisbehavingSnapshotStore implements SnapshotStore {
     }
 
     @Override
-    public @Nullable SnapshotFile open() {
+    public @Nullable SnapshotFile open() throws IOException {
         var file = snapshots.open();
         return forgetsTheLatest || file == null ? null : new File(file);
     }
 
     @Override
-    public SnapshotDraft begin(SnapshotMetadata metadata) {
+    public SnapshotDraft begin(SnapshotMetadata metadata) throws IOException {
         return new Draft(snapshots.begin(metadata));
     }
 
@@ -53,12 +53,12 @@ final class MisbehavingSnapshotStore implements SnapshotStore {
     }
 
     @Override
-    public IncomingSnapshot receive(SnapshotId id, SnapshotMetadata metadata) {
+    public IncomingSnapshot receive(SnapshotId id, SnapshotMetadata metadata) throws IOException {
         return new Partial(snapshots.receive(id, metadata));
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         snapshots.close();
     }
 

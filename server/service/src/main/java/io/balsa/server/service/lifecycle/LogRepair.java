@@ -11,7 +11,6 @@ import io.balsa.raft.log.repair.LogRemains;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.segment.LogRewrite;
-import io.balsa.raft.log.snapshot.MemorySnapshots;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
@@ -69,7 +68,7 @@ final class LogRepair {
         try (var store =
                 MemberStores.hasIntactSnapshot(snapshots)
                         ? DiskSnapshots.open(snapshots)
-                        : new MemorySnapshots()) {
+                        : DiskSnapshots.inMemory()) {
             return describe(EntryId.NONE, store);
         }
     }

@@ -3,6 +3,7 @@ package io.balsa.raft.log.snapshot.file;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.GrowingFile;
+import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.log.disk.QuarantinedFiles;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.SnapshotFile;
@@ -122,6 +123,11 @@ public final class DiskSnapshots implements SnapshotStore {
         store.deleteOlder();
         store.deleteObsoletePartial();
         return store;
+    }
+
+    /// An empty store for a group whose data may be lost. A file has at most 2 GiB there.
+    public static DiskSnapshots inMemory() {
+        return new DiskSnapshots(new MemoryDisk(), List.of(), new ArrayList<>());
     }
 
     /// Nothing depends on it, so corruption is ignored.
