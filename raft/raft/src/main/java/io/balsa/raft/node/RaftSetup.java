@@ -5,7 +5,6 @@ import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.CheckedLogStore;
-import io.balsa.raft.log.snapshot.CheckedSnapshotStore;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
@@ -95,7 +94,7 @@ public record RaftSetup<R>(
             return new Environment(
                     runtime,
                     new CheckedLogStore(store),
-                    snapshots == null ? null : new CheckedSnapshotStore(snapshots),
+                    snapshots,
                     transport,
                     random,
                     observer,
@@ -178,8 +177,8 @@ public record RaftSetup<R>(
         return with(nodeLimits, options, snapshots, changed, machine);
     }
 
-    /// Returns a copy that checks the contracts of the log, the snapshot store and the state
-    /// machine at run time, for both caller and implementation. A violation stops the member with a
+    /// Returns a copy that checks the contracts of the log and the state machine at run time, for
+    /// both caller and implementation. A violation stops the member with a
     /// [io.balsa.raft.log.ContractViolation] that names the rule. Use this for your own
     /// implementations, in tests and in production; docs/internals/performance.md has the cost.
     ///

@@ -15,11 +15,6 @@ public final class SnapshotRules {
         return metadata.last().index() > other.last().index();
     }
 
-    /// Whether `metadata` covers all entries that `other` covers.
-    static boolean isNotOlder(SnapshotMetadata metadata, SnapshotMetadata other) {
-        return metadata.last().index() >= other.last().index();
-    }
-
     /// The index that a delta begun now follows: see [SnapshotId#after].
     ///
     /// @throws IOException when there is no snapshot

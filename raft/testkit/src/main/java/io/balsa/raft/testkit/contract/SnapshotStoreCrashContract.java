@@ -6,10 +6,10 @@ import static io.balsa.raft.testkit.contract.SnapshotWorkload.latest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.snapshot.CheckedSnapshotStore;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.spi.DiskFullException;
+import io.balsa.raft.testkit.checker.CheckedSnapshotStore;
 import io.balsa.raft.testkit.world.PowerFailure;
 import io.balsa.raft.testkit.world.ReadFaults;
 import io.balsa.raft.testkit.world.SimulatedDisk;

@@ -3,10 +3,10 @@ package io.balsa.raft.testkit.simulation;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.log.CheckedLogStore;
-import io.balsa.raft.log.snapshot.CheckedSnapshotStore;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.machine.CheckedStateMachine;
 import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.testkit.checker.CheckedSnapshotStore;
 import io.balsa.raft.testkit.checker.GroupLogs;
 import io.balsa.raft.testkit.checker.PropertyChecker;
 import io.balsa.raft.testkit.checker.Violation;

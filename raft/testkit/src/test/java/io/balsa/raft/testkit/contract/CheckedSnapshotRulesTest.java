@@ -7,11 +7,11 @@ import static io.balsa.raft.testkit.contract.ExampleEntries.voters;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.snapshot.CheckedSnapshotStore;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.testkit.checker.CheckedSnapshotStore;
 
 import org.junit.jupiter.api.Test;
 

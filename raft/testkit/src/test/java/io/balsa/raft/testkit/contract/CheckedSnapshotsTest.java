@@ -1,9 +1,9 @@
 package io.balsa.raft.testkit.contract;
 
 import io.balsa.raft.log.disk.FileDisk;
-import io.balsa.raft.log.snapshot.CheckedSnapshotStore;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.testkit.checker.CheckedSnapshotStore;
 
 import org.junit.jupiter.api.io.TempDir;
 

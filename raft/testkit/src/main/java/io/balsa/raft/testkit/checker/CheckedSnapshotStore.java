@@ -1,8 +1,12 @@
-package io.balsa.raft.log.snapshot;
+package io.balsa.raft.testkit.checker;
 
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.CheckedLogStore.ConcurrentUseCheck;
 import io.balsa.raft.log.ContractViolation;
+import io.balsa.raft.log.snapshot.SnapshotFile;
+import io.balsa.raft.log.snapshot.SnapshotId;
+import io.balsa.raft.log.snapshot.SnapshotRules;
+import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
 import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
 import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotDraft;
@@ -18,8 +22,7 @@ import java.util.zip.CRC32C;
 /// Checks that a [SnapshotStore] and its user honor the contract. A violation is a
 /// [ContractViolation] that names the rule.
 ///
-/// It only computes one more checksum of what is written, so it is cheap enough for production. It
-/// cannot check durability; `SnapshotStoreContract` in `raft-testkit` does.
+/// It cannot check durability; `SnapshotStoreContract` does.
 public final class CheckedSnapshotStore implements SnapshotStore {
     private static final String CONTRACT = "SnapshotStore";
 
@@ -69,7 +72,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
     private static void checkNotBack(
             @Nullable SnapshotMetadata before, @Nullable SnapshotMetadata now) {
         check(
-                before == null || (now != null && SnapshotRules.isNotOlder(now, before)),
+                before == null || (now != null && !SnapshotRules.isNewer(before, now)),
                 "the latest snapshot never regresses",
                 () -> "%s after %s".formatted(now, before));
     }
@@ -125,7 +128,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
     private void checkFinished(SnapshotMetadata metadata) {
         var found = latest();
         check(
-                found != null && SnapshotRules.isNotOlder(found, metadata),
+                found != null && !SnapshotRules.isNewer(metadata, found),
                 "a finished snapshot is the latest, or older than the latest",
                 () -> "%s was finished, and the latest is %s".formatted(metadata, found));
     }
