@@ -170,8 +170,12 @@ class ClusterCommandsIT {
         TestCluster.await(() -> leader.state().leader() == null);
 
         for (var change :
-                List.of("transfer", "promote 2", "remove 2", "add-learner 4=127.0.0.1:1")) {
-            var outcome = runUntilReachable("cluster %s -e %s".formatted(change, last));
+                List.of(
+                        "cluster transfer",
+                        "member promote 2",
+                        "member remove 2",
+                        "member add 4=127.0.0.1:1")) {
+            var outcome = runUntilReachable("%s -e %s".formatted(change, last));
 
             assertThat(outcome.exitCode()).isEqualTo(4);
             assertThat(outcome.err()).contains(last, "Check the members with 'balsa status'");
@@ -194,13 +198,13 @@ class ClusterCommandsIT {
 
         for (var command :
                 List.of(
-                        "init",
-                        "add-learner 2=127.0.0.1:1",
-                        "promote 2",
-                        "remove 2",
-                        "transfer",
-                        "watch")) {
-            var outcome = run("cluster %s -e %s".formatted(command, unused));
+                        "cluster init",
+                        "member add 2=127.0.0.1:1",
+                        "member promote 2",
+                        "member remove 2",
+                        "cluster transfer",
+                        "cluster watch")) {
+            var outcome = run("%s -e %s".formatted(command, unused));
 
             assertThat(outcome.exitCode()).isEqualTo(3);
             assertThat(outcome.err()).contains(unused + ": connection refused", "--endpoints");
