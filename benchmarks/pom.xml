@@ -35,10 +35,6 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-app</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.balsa</groupId>
       <artifactId>balsa-api</artifactId>
     </dependency>
     <dependency>

@@ -4,8 +4,6 @@ tree=${here%/*}
 balsa=$tree/balsa
 # The process IDs of all members, in the order they were started.
 members=()
-# Other background processes to stop on exit.
-background=()
 # The number of members in clusters started from now on.
 size=3
 # First client ports for two clusters. A member's peer port is its client port plus one.
@@ -37,9 +35,7 @@ set_up() {
 }
 
 clean_up() {
-  kill "${background[@]}" 2>/dev/null || true
   stop_clusters
-  ! mountpoint -q "$data" || umount "$data"
   rm -rf "$scratch"
 }
 
@@ -150,8 +146,7 @@ start_etcd() {
   done
 }
 
-# start_balsa PORT [WORD...]: the same ports. A word is a setting (KEY=VALUE), a JVM option (-X...), or the absolute
-# path of another build's launcher. `log_level` sets the log level.
+# start_balsa PORT [WORD...]: the same ports. A word is a setting (KEY=VALUE) or a JVM option (-X...).
 start_balsa() {
   local first=$1 id other peers
   for ((id = 1; id <= size; id++)); do
@@ -169,29 +164,16 @@ start_balsa() {
 
 # start_balsa_member PORT ID [WORD...]. Bypasses ./balsa, whose check for changed sources would count as startup time.
 start_balsa_member() {
-  local first=$1 id=$2 launcher=$app/bin/balsa jvm_options='' settings=() word
+  local first=$1 id=$2 jvm_options='' settings=() word
   for word in "${@:3}"; do
     case $word in
-      /*) launcher=$word ;;
       -*) jvm_options+=" $word" ;;
       *) settings+=(--set "$word") ;;
     esac
   done
-  launch "$first-$id" env "JAVA_HOME=$jdk" "BALSA_JAVA_OPTS=$jvm_options" "$launcher" serve --node-id "$id" \
-    --data-dir "$data/$first-$id" --log-level "${log_level:-error}" \
+  launch "$first-$id" env "JAVA_HOME=$jdk" "BALSA_JAVA_OPTS=$jvm_options" "$app/bin/balsa" serve --node-id "$id" \
+    --data-dir "$data/$first-$id" --log-level error \
     --listen-addr "127.0.0.1:$((first + 2 * id - 1))" --http-port "$((first + 2 * id - 2))" "${settings[@]}"
-}
-
-# start_cluster PORT SPEC: SPEC is `etcd`, `balsa`, or NAME=WORD... as for `start_balsa`.
-start_cluster() {
-  local words
-  read -r -a words <<<"${2#*=}"
-  case $2 in
-    etcd) start_etcd "$1" ;;
-    balsa) start_balsa "$1" ;;
-    *=*) start_balsa "$1" "${words[@]}" ;;
-    *) usage_error "unknown cluster '$2'" ;;
-  esac
 }
 
 # endpoints PORT: the client addresses of a cluster, as for --endpoints.
@@ -229,49 +211,15 @@ check_members() {
 # Runs the load generator.
 bench() { JAVA_HOME=$jdk "$app/bin/balsa" bench "$@" </dev/null; }
 
-# Like `bench`, with only the C1 compiler, so that a short run does not spend its time compiling the load generator.
-short_bench() { BALSA_JAVA_OPTS=-XX:TieredStopAtLevel=1 bench "$@"; }
-
-# fill ARGUMENT...: writes each key once.
-fill() { bench get --requests 1 --warmup 0s --timeout 60s "$@" >/dev/null; }
-
-# bench_result throughput|requests FILE: a number from the output of `bench`.
-bench_result() {
-  awk -v name="$1" '$1 == "throughput" { gsub("[(,]", ""); print name == "requests" ? $5 : $2 }' "$2"
-}
-
 millis() { printf '%s' "$((${EPOCHREALTIME/[.,]/} / 1000))"; }
 
-# The median of the numbers on standard input.
-median() { sort -g | awk '{ sorted[NR] = $1 } END { print sorted[int((NR + 1) / 2)] }'; }
-
 machine() { echo "$(nproc) cores, load average $(cut -d ' ' -f 1 /proc/loadavg)"; }
-
-# cpu_millis PID...: their total CPU time so far.
-cpu_millis() {
-  local pid
-  for pid in "$@"; do cat "/proc/$pid/stat"; done |
-    awk -v hertz="$(getconf CLK_TCK)" '{ sum += $14 + $15 } END { printf "%d", sum * 1000 / hertz }'
-}
 
 # memory_mib Rss|Pss PID...: their total memory. Pss counts shared pages once.
 memory_mib() {
   local pid
   for pid in "${@:2}"; do cat "/proc/$pid/smaps_rollup"; done |
     awk -v field="$1:" '$1 == field { sum += $2 } END { printf "%d", sum / 1024 }'
-}
-
-# cost TITLE 'PID...' ARGUMENT...: runs `bench`, and prints one line with its result and these processes' CPU and memory.
-cost() {
-  local title=$1 pids before cpu requests
-  read -r -a pids <<<"$2"
-  before=$(cpu_millis "${pids[@]}")
-  bench "${@:3}" --warmup 0s >"$scratch/bench" || true
-  cpu=$(($(cpu_millis "${pids[@]}") - before))
-  requests=$(bench_result requests "$scratch/bench")
-  printf '%-24s %8s/s %7d µs CPU %6d MiB  %s\n' "$title" "$(bench_result throughput "$scratch/bench")" \
-    $((requests > 0 ? cpu * 1000 / requests : 0)) "$(memory_mib Pss "${pids[@]}")" \
-    "$(sed -n 's/^latency *//p; /^failed *none/d; /^failed/p' "$scratch/bench" | tr -s ' ' | paste -sd ';')"
 }
 
 # Raft groups in one process
@@ -298,11 +246,6 @@ compare_libraries() {
   heap=256m java_benchmark group.LibraryComparison "contenders=${opt[contenders]//,/;}" "clients=${opt[clients]//,/;}" \
     "forks=${opt[forks]}" "rounds=${opt[rounds]}" "seconds=${opt[seconds]}" "warmup=${opt[warmup]}" \
     "directory=$here/target" "${paths[@]}" "$@"
-}
-
-# compare_in_memory ARGUMENT...: the same with empty commands, as in OpenRaft's benchmark.
-compare_in_memory() {
-  compare_libraries value=0 "java=${opt[java-options]} --enable-native-access=ALL-UNNAMED" "$@"
 }
 
 # The `figures` of `compare_libraries`. Their columns are the numbers of clients.

@@ -16,7 +16,7 @@ per_put() {
 }
 
 main() {
-  local minute
+  local minute client
   size=1
   build_balsa
   build_etcd
@@ -27,8 +27,10 @@ main() {
   SECONDS=0
   for minute in $(seq "${opt[minutes]}"); do
     # Every run uses the same keys, so vary their length to get ten sets.
-    short_bench put --requests "${opt[puts]}" --warmup 0s --rounds 1 --key-bytes $((16 + minute % 10)) \
-      --interleave "etcd=127.0.0.1:$port,balsa=127.0.0.1:$second_port" >/dev/null
+    for client in "$port" "$second_port"; do
+      bench put --requests "${opt[puts]}" --warmup 0s --key-bytes $((16 + minute % 10)) \
+        --endpoints "127.0.0.1:$client" >/dev/null
+    done
     sleep $((60 * minute > SECONDS ? 60 * minute - SECONDS : 0))
     echo "minute $minute: etcd $(per_put "${members[0]}" "$port"), Balsa $(per_put "${members[1]}" "$second_port")"
   done

@@ -1,4 +1,4 @@
-//! OpenRaft's side of `benchmarks/run openraft`. Speaks the line protocol of `LibraryComparison`:
+//! OpenRaft's side of `benchmarks/run in-process`. Speaks the line protocol of `LibraryComparison`:
 //! each input line requests one turn, whose results it prints. Exits at the end of its input.
 
 mod group;

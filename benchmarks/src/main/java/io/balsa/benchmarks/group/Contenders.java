@@ -3,9 +3,9 @@ package io.balsa.benchmarks.group;
 import io.balsa.benchmarks.group.balsa.BalsaHosts;
 import io.balsa.benchmarks.group.balsa.BalsaInMemory;
 import io.balsa.benchmarks.group.balsa.BalsaOverSockets;
+import io.balsa.benchmarks.group.balsa.TransportKind;
 import io.balsa.benchmarks.group.bare.BareInMemory;
 import io.balsa.benchmarks.group.bare.BarePipeline;
-import io.balsa.benchmarks.transport.TransportKind;
 
 import java.util.ArrayList;
 import java.util.List;

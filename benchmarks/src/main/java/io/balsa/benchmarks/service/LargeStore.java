@@ -2,8 +2,6 @@ package io.balsa.benchmarks.service;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -21,8 +19,6 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.SplittableRandom;
 import java.util.concurrent.Future;
@@ -30,15 +26,13 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongPredicate;
 import java.util.function.LongToIntFunction;
 
-/// The loads of `benchmarks/run large-store` and `soak`, on one running server, with random values
-/// of 10 KB.
+/// The loads of `benchmarks/run large-store`, on one running server, with random values of 10 KB.
 ///
 /// Arguments: the server as for [RunningServer], the number of keys, and then `fill`, `watch
-/// SECONDS`, `compact SECONDS` or `soak MINUTES PUTS_PER_SECOND DIRECTORY`.
+/// SECONDS` or `compact SECONDS`.
 public final class LargeStore {
     private static final int VALUE_BYTES = 10_000;
     private static final int WRITERS = 32;
@@ -51,7 +45,6 @@ public final class LargeStore {
     private final int keys;
     private final SplittableRandom random = new SplittableRandom();
     private final byte[] noise = new byte[16 << 20];
-    private long compactedAt;
 
     /// The result of a load.
     private record Puts(Histogram micros, double seconds) {
@@ -82,11 +75,6 @@ public final class LargeStore {
                 case "fill" -> store.fill();
                 case "watch" -> store.watch(Integer.parseInt(arguments[3]));
                 case "compact" -> store.compact(Integer.parseInt(arguments[3]));
-                case "soak" ->
-                        store.soak(
-                                Integer.parseInt(arguments[3]),
-                                Integer.parseInt(arguments[4]),
-                                Path.of(arguments[5]));
                 default -> throw new IllegalArgumentException("unknown load " + arguments[2]);
             }
         }
@@ -147,53 +135,10 @@ public final class LargeStore {
                 cleaning.p99Millis() / usual.p99Millis());
     }
 
-    /// Nine of ten updates go to a hundredth of the keys. Each minute, the history is compacted to
-    /// the minute before.
-    private void soak(int minutes, int perSecond, Path directory) throws Exception {
-        var _ = put(sent -> sent < keys, sent -> (int) sent);
-        var compactTo = status().getHeader().getRevision();
-        compactAt(compactTo++);
-        System.out.println("minute  logical MiB  disk MiB  ratio");
-        for (var minute = 1; minute <= minutes; minute++) {
-            var start = System.nanoTime();
-            var puts =
-                    put(
-                            sent -> {
-                                LockSupport.parkNanos(
-                                        start
-                                                + SECONDS.toNanos(sent) / perSecond
-                                                - System.nanoTime());
-                                return sent < 60L * perSecond;
-                            },
-                            sent ->
-                                    random.nextInt(10) == 0
-                                            ? anyKey(sent)
-                                            : anyKey(sent) / 100 * 100);
-            var status = status();
-            var logical =
-                    (keys + status.getHeader().getRevision() - compactedAt) * (double) VALUE_BYTES;
-            var disk = diskBytes(directory);
-            System.out.printf(
-                    "%6d %12.0f %9.0f %6.2f  %s%n",
-                    minute, logical / MIB, disk / MIB, disk / logical, puts);
-            compactAt(compactTo);
-            compactTo = status.getHeader().getRevision();
-        }
-    }
-
-    /// Files may be deleted meanwhile, so `du` may complain.
-    private static long diskBytes(Path directory) throws IOException {
-        var du = new ProcessBuilder("du", "-sk", directory.toString()).start();
-        try (var output = du.inputReader(UTF_8)) {
-            return 1_024 * Long.parseLong(requireNonNull(output.readLine()).split("\\s", -1)[0]);
-        }
-    }
-
     private void compactAt(long revision) {
         var _ =
                 KVGrpc.newBlockingStub(server.channel())
                         .compact(CompactionRequest.newBuilder().setRevision(revision).build());
-        compactedAt = revision;
     }
 
     private StatusResponse status() {

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.benchmarks.group.Contender;
 import io.balsa.benchmarks.group.KeyValueTable;
-import io.balsa.benchmarks.transport.TransportKind;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.segment.SegmentedLog;

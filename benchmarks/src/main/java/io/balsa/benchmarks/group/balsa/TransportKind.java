@@ -1,4 +1,4 @@
-package io.balsa.benchmarks.transport;
+package io.balsa.benchmarks.group.balsa;
 
 import io.balsa.raft.grpc.GrpcProtocol;
 import io.balsa.raft.model.MemberId;
