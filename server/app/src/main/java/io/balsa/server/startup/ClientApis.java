@@ -7,13 +7,11 @@ import io.balsa.server.api.admin.DebugService;
 import io.balsa.server.api.admin.ErrorDetails;
 import io.balsa.server.api.admin.ErrorDetails.MemberAddressLookup;
 import io.balsa.server.api.admin.KvService;
-import io.balsa.server.api.admin.LeadershipRoute;
 import io.balsa.server.api.admin.LeaseService;
 import io.balsa.server.api.admin.MetricsRoutes;
 import io.balsa.server.api.admin.audit.AuditRoute;
 import io.balsa.server.api.admin.audit.AuditRoute.RecentAuditLines;
 import io.balsa.server.api.admin.health.HealthRoutes;
-import io.balsa.server.api.admin.health.HealthRoutes.ClusterEventsRoute;
 import io.balsa.server.api.admin.health.HealthRoutes.GrpcHealth;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.HttpApi;
@@ -47,7 +45,6 @@ import io.balsa.server.net.http.RequestIds;
 import io.balsa.server.net.http.WebOrigins;
 import io.balsa.server.service.debug.DebugRequests;
 import io.balsa.server.service.debug.DebugRequests.Diagnostics;
-import io.balsa.server.service.health.ClusterEvents;
 import io.balsa.server.service.lock.ClientElections;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.pipeline.Endpoints;
@@ -76,7 +73,8 @@ public final class ClientApis implements AutoCloseable {
     private final ClientUrls urls;
     private final @Nullable Tracing tracing;
     private final ErrorDetails errors;
-    private final AdminService admin;
+    private final BindableService admin;
+    private final BindableService kv;
     private final List<BindableService> etcd;
     private final OpenResources parts = new OpenResources();
 
@@ -93,7 +91,11 @@ public final class ClientApis implements AutoCloseable {
                         new MemberAddressLookup(
                                 config.cluster().name(), urls::address, member.store()::members));
         this.admin =
-                parts.add(new AdminService(member, errors.addresses(), urls.peer().toString()));
+                parts.add(new AdminService(member, errors.addresses(), urls.peer().toString()))
+                        .bind(member.pipeline());
+        this.kv =
+                new KvService(member.requests(), member.time(), responseTimeoutNanos())
+                        .bind(member.pipeline());
         this.etcd = etcd();
     }
 
@@ -101,12 +103,10 @@ public final class ClientApis implements AutoCloseable {
     public List<BindableService> grpc(Diagnostics diagnostics) {
         var pipeline = member.pipeline();
         var grpc = new ArrayList<>(etcd);
-        grpc.add(
-                new KvService(member.requests(), member.time(), responseTimeoutNanos())
-                        .bind(pipeline));
+        grpc.add(kv);
         grpc.add(new LeaseService(member.leases(), responseTimeoutNanos()).bind(pipeline));
         grpc.replaceAll(this::traced);
-        grpc.add(admin.bind(pipeline));
+        grpc.add(admin);
         var debug = new DebugRequests(diagnostics, member.login(), member.environment().runtime());
         grpc.add(new DebugService(debug).bind(pipeline));
         grpc.replaceAll(service -> () -> ServerInterceptors.intercept(service, errors));
@@ -174,7 +174,7 @@ public final class ClientApis implements AutoCloseable {
         var routes = new HttpRoutes(metrics.http());
         var api = new HttpApi(routes, member.pipeline());
         Supplier<Membership> members = () -> member.store().state().membership();
-        new HttpRouteTable(member, metrics, etcd, self, config).addTo(api);
+        addRoutes(api, metrics, self);
         api.on(HttpMethod.GET, "/audit", new AuditRoute(parts.add(RecentAuditLines.attached())));
         ConsoleRoutes.addTo(
                 api,
@@ -192,13 +192,36 @@ public final class ClientApis implements AutoCloseable {
         return new RequestIds(tracing == null ? hosts : tracing.traced(hosts));
     }
 
+    private void addRoutes(HttpApi api, ServerMetrics metrics, LocalMember self) {
+        var store = member.store();
+        var requests = member.requests();
+        var asJson = new OpenraftMetrics(store::state);
+        var health = new HealthRoutes(member, !config.get(Settings.AS_ETCD));
+        health.addProbes(api);
+        health.addStatus(api);
+        if (config.get(Settings.METRICS)) {
+            var routes = new MetricsRoutes(metrics, asJson);
+            api.on(HttpMethod.GET, "/metrics", routes::scrape)
+                    .on(HttpMethod.GET, "/metrics/recent", routes::recent)
+                    .on(HttpMethod.GET, "/metrics/snapshot", _ -> routes.snapshot());
+        } else {
+            api.onHandler(HttpMethod.GET, "/metrics", asJson);
+        }
+        api.onHandler(HttpMethod.GET, "/openapi.json", new OpenApiRoute());
+        FailoverRoutes.addTo(api, requests, member.membership(), self, asJson);
+        KeyRoutes.addTo(api, requests, member.leases());
+        var services = Stream.concat(etcd.stream(), Stream.of(kv, admin));
+        new Gateway(services.map(metrics.calls()::counting).toList()).addTo(api);
+        OpenraftRoutes.addTo(api, requests, member.membership(), self);
+    }
+
     /// The routes of a metrics listener, which lets monitoring work without access to the data.
     HttpHandler monitoring(ServerMetrics metrics) {
         var routes = new HttpRoutes(metrics.http());
         var json = new OpenraftMetrics(member.store()::state);
         var api = new HttpApi(routes, member.pipeline());
         api.on(HttpMethod.GET, "/metrics", new MetricsRoutes(metrics, json)::scrape);
-        HealthRoutes.addProbes(api, member, !config.get(Settings.AS_ETCD));
+        new HealthRoutes(member, !config.get(Settings.AS_ETCD)).addProbes(api);
         return routes;
     }
 
@@ -212,49 +235,5 @@ public final class ClientApis implements AutoCloseable {
     @Override
     public void close() {
         parts.close();
-    }
-
-    /// Registers all HTTP routes.
-    ///
-    /// @param etcd the gRPC services that the JSON gateway serves
-    record HttpRouteTable(
-            Member member,
-            ServerMetrics metrics,
-            List<BindableService> etcd,
-            LocalMember self,
-            ServerConfig config) {
-
-        void addTo(HttpApi api) {
-            var store = member.store();
-            var requests = member.requests();
-
-            var asJson = new OpenraftMetrics(store::state);
-            HealthRoutes.addProbes(api, member, !config.get(Settings.AS_ETCD));
-            HealthRoutes.addStatus(api, store);
-            var events =
-                    ClusterEvents.start(
-                            member.health(),
-                            store,
-                            member.compactions(),
-                            member.environment().runtime());
-            api.onHandler(HttpMethod.GET, "/cluster/events", new ClusterEventsRoute(events))
-                    .on(
-                            HttpMethod.POST,
-                            "/cluster/leader",
-                            new LeadershipRoute(member.membership()));
-            if (config.get(Settings.METRICS)) {
-                var routes = new MetricsRoutes(metrics, asJson);
-                api.on(HttpMethod.GET, "/metrics", routes::scrape)
-                        .on(HttpMethod.GET, "/metrics/recent", routes::recent)
-                        .on(HttpMethod.GET, "/metrics/snapshot", _ -> routes.snapshot());
-            } else {
-                api.onHandler(HttpMethod.GET, "/metrics", asJson);
-            }
-            api.onHandler(HttpMethod.GET, "/openapi.json", new OpenApiRoute());
-            FailoverRoutes.addTo(api, requests, member.membership(), self, asJson);
-            KeyRoutes.addTo(api, requests, member.leases(), member.time());
-            new Gateway(etcd.stream().map(metrics.calls()::counting).toList()).addTo(api);
-            OpenraftRoutes.addTo(api, requests, member.membership(), self);
-        }
     }
 }

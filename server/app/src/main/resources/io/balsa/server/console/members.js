@@ -73,7 +73,7 @@ function actions({id, voter, state}, verdict) {
             verb: t('Make leader'),
             title: t('Transfer leadership to {0}?', name),
             text: t('Writes pause briefly. No data is lost.'),
-            request: {path: 'cluster/leader', body: {member: id}, balsa: `cluster transfer ${id}`},
+            request: {call: 'balsa.v1.AdminService/Transfer', body: {to: id}, balsa: `cluster transfer ${id}`},
         });
     }
     if (verdict.members.length > 1) {

@@ -3,19 +3,20 @@ import {html} from './preact.js';
 import {post} from './api.js';
 import {dateTime, t} from './i18n.js';
 
-/** Members reject more. */
-const REVISIONS_PER_REQUEST = 1000;
-
 /** A cache. The times only get less precise. */
 const known = new Map();
 
 /** The bounds for the times of these revisions: `after` and `until`, in Unix milliseconds; `after` is 0 if unknown. */
 export async function timesOf(revisions, signal) {
     const missing = [...new Set(revisions.map(String))].filter(revision => !known.has(revision));
-    while (missing.length) {
-        const some = missing.splice(0, REVISIONS_PER_REQUEST);
-        const {times} = await post('storage/times', {revisions: some.map(Number)}, signal);
-        times.forEach(({after_unix_ms: after = 0, until_unix_ms: until}, at) => known.set(some[at], {after, until}));
+    if (missing.length) {
+        const {marks = []} = await post('v3/balsa.v1.KVService/RevisionTimes', {}, signal);
+        // This member may not have applied a revision yet that another one has shown.
+        const later = {after_unix_ms: marks.at(-1)?.until_unix_ms, until_unix_ms: Date.now()};
+        for (const revision of missing) {
+            const mark = marks.find(each => Number(each.revision) >= Number(revision)) ?? later;
+            known.set(revision, {after: Number(mark.after_unix_ms ?? 0), until: Number(mark.until_unix_ms)});
+        }
     }
     return known;
 }

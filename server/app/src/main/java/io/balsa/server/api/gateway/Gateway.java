@@ -21,10 +21,12 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/// Serves gRPC services over HTTP, at etcd's paths.
+/// Serves gRPC services over HTTP: those of etcd at etcd's paths, and Balsa's own at their full
+/// names, such as `/v3/balsa.v1.AdminService/Transfer`.
 public final class Gateway {
     private static final String PATH = "path";
 
@@ -37,23 +39,51 @@ public final class Gateway {
                                     .put("etcdcluster", EtcdMaintenance.MINOR_VERSION)
                                     .put("storage", EtcdMaintenance.MINOR_VERSION));
 
-    /// The full name of the method for each path below the version.
-    private final Map<String, String> names = GatewayPaths.methods();
+    /// The paths of etcd that do not follow from the name of their method.
+    private static final Map<String, String> IRREGULAR_PATHS =
+            Map.of(
+                    "Compact",
+                    "kv/compaction",
+                    "Watch",
+                    "watch",
+                    "MoveLeader",
+                    "maintenance/transfer-leadership",
+                    "UserChangePassword",
+                    "auth/user/changepw",
+                    "UserGrantRole",
+                    "auth/user/grant",
+                    "UserRevokeRole",
+                    "auth/user/revoke",
+                    "RoleGrantPermission",
+                    "auth/role/grant",
+                    "RoleRevokePermission",
+                    "auth/role/revoke");
 
+    /// By their paths below the version.
     private final Map<String, GatewayMethod<?, ?>> methods;
 
-    /// @param services only methods for which etcd has a path are served
     public Gateway(List<BindableService> services) {
         this.methods =
                 services.stream()
                         .map(service ->
                                 ServerInterceptors.intercept(service, new CallErrorInterceptor()))
                         .flatMap(service -> service.getMethods().stream())
-                        .collect(toMap(Gateway::name, GatewayMethod::of));
+                        .collect(toMap(Gateway::path, GatewayMethod::of));
     }
 
-    private static String name(ServerMethodDefinition<?, ?> method) {
-        return method.getMethodDescriptor().getFullMethodName();
+    /// etcd serves `Lease/LeaseGrant` at `lease/grant`, and `Auth/UserAdd` at `auth/user/add`.
+    private static String path(ServerMethodDefinition<?, ?> definition) {
+        var method = definition.getMethodDescriptor();
+        var fullName = method.getFullMethodName();
+        if (fullName.startsWith("balsa.")) {
+            return fullName;
+        }
+        var regular =
+                fullName.substring(fullName.indexOf('.') + 1)
+                        .replaceFirst("/(Lease|Auth)(?=[A-Z])", "/")
+                        .replaceFirst("/(Member|User|Role)", "/$1/");
+        return IRREGULAR_PATHS.getOrDefault(
+                method.getBareMethodName(), regular.toLowerCase(Locale.ROOT));
     }
 
     /// Adds the routes. `/v3beta` is the prefix of etcd 3.3.
@@ -93,13 +123,11 @@ public final class Gateway {
     /// Reads the JSON of a request, on any thread.
     public PreparedCall read(HttpRequest request) {
         var path = request.variable(PATH);
-        var name = names.get(path);
-        if (name == null) {
-            return rejection(Status.NOT_FOUND, "the etcd API has no path /v3/" + path);
-        }
-        var method = methods.get(name);
+        // Earlier versions of etcd had the leases below kv.
+        var method =
+                methods.get(path.startsWith("kv/lease/") ? path.substring("kv/".length()) : path);
         if (method == null) {
-            return rejection(Status.UNIMPLEMENTED, "balsa: %s is not supported".formatted(name));
+            return rejection(Status.NOT_FOUND, "the etcd API has no path /v3/" + path);
         }
         try {
             return method.read(request);

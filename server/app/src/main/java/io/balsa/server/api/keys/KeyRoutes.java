@@ -4,9 +4,6 @@ import static io.balsa.server.net.http.HttpMethod.DELETE;
 import static io.balsa.server.net.http.HttpMethod.GET;
 import static io.balsa.server.net.http.HttpMethod.POST;
 
-import static java.util.Objects.requireNonNullElse;
-
-import io.balsa.kv.store.command.RevisionTimes.Mark;
 import io.balsa.kv.store.index.OrderedKeyValues;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
@@ -26,7 +23,6 @@ import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.request.RequestFailure.Outcome;
 import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.time.TimeMarker;
 
 import java.util.ArrayList;
 import java.util.Base64;
@@ -40,7 +36,7 @@ public final class KeyRoutes {
     private KeyRoutes() {}
 
     /// Adds the routes for keys.
-    public static void addTo(HttpApi api, StoreRequests requests, Leases leases, TimeMarker time) {
+    public static void addTo(HttpApi api, StoreRequests requests, Leases leases) {
         var key = new SingleKey(requests);
         api.withErrors(KeyRoutes::response)
                 .on(GET, "/kv/{key}", key::read)
@@ -48,8 +44,7 @@ public final class KeyRoutes {
                 .on(DELETE, "/kv/{key}", key::delete)
                 .on(POST, "/storage/sizes", new KeySizes(requests.store()))
                 .on(POST, "/storage/search", new KeySearch(requests.store()))
-                .on(GET, "/leases", new LeaseList(leases))
-                .on(POST, "/storage/times", new RevisionTimesRoute(time));
+                .on(GET, "/leases", new LeaseList(leases));
     }
 
     /// `{"error":"…"}` with a status for the kind of failure. If the request had been accepted, it
@@ -172,51 +167,6 @@ public final class KeyRoutes {
                                 keys.add(key.array());
                             }
                             each.put("more", lease.keys().size() > keys.size());
-                        }
-                    });
-        }
-    }
-
-    /// `POST /storage/times` with `{"revisions":[3]}`: the approximate time of each revision. The
-    /// response has the form `{"times":[{"after_unix_ms":…,"until_unix_ms":…}]}`.
-    record RevisionTimesRoute(TimeMarker time) implements HttpApi.Route {
-        private static final int REVISIONS_MAX = 1_000;
-
-        @Override
-        public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
-            var revisions = revisions(request);
-            return Request.of(call -> call.compute(() -> render(revisions)));
-        }
-
-        private static List<Long> revisions(HttpRequest request) throws BadRequest {
-            var fields = Json.fields(request.body());
-            var wanted = fields.node("revisions");
-            fields.finish();
-            var revisions = new ArrayList<Long>();
-            wanted.forEach(each -> revisions.add(each.asLong(0)));
-            if (!wanted.isArray() || revisions.size() > REVISIONS_MAX || revisions.contains(0L)) {
-                throw new BadRequest(
-                        "\"revisions\" must be a list of at most %d revisions"
-                                .formatted(REVISIONS_MAX));
-            }
-            return revisions;
-        }
-
-        /// This member may not have applied a revision yet that another one has shown.
-        private HttpResponse render(List<Long> revisions) {
-            var times = time.times();
-            var later = new Mark(0, times.last().untilMillis(), time.clock().read().millis() + 1);
-            return Json.response(
-                    200,
-                    body -> {
-                        var list = body.putArray("times");
-                        for (var revision : revisions) {
-                            var mark = requireNonNullElse(times.of(revision), later);
-                            var each = list.addObject();
-                            if (mark.afterMillis() > 0) {
-                                each.put("after_unix_ms", mark.afterMillis());
-                            }
-                            each.put("until_unix_ms", mark.untilMillis());
                         }
                     });
         }

@@ -125,8 +125,6 @@ public final class Endpoints {
             POST /follower_read                         USER       LOCAL   READ            READ
             POST /storage/sizes                         USER       LOCAL   RANGE           READ
             POST /storage/search                        USER       LOCAL   RANGE           READ
-            POST /storage/times                         USER       LOCAL   RANGE           READ
-            POST /cluster/leader                        ADMIN      LATEST  ADMINISTRATION  CHANGE
             POST /init                                  BOOTSTRAP  LOCAL   ADMINISTRATION  CHANGE
             POST /admin/init                            BOOTSTRAP  LOCAL   ADMINISTRATION  CHANGE
             POST /add-learner                           ADMIN      LATEST  ADMINISTRATION  CHANGE

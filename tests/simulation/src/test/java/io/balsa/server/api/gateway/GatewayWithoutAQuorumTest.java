@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /// Many gateway clients set no timeout, so a request without a response would hang them forever.
@@ -38,6 +37,22 @@ class GatewayWithoutAQuorumTest {
                     Map.entry("election/campaign", "{'name':'Yg=='}"),
                     Map.entry("election/leader", "{'name':'Yg=='}"),
                     Map.entry("cluster/member/list", "{'linearizable':true}"));
+
+    /// All paths that etcd has.
+    private static final String PATHS =
+            """
+            kv/range kv/put kv/deleterange kv/txn kv/compaction watch lease/grant lease/revoke
+            kv/lease/revoke lease/keepalive lease/timetolive kv/lease/timetolive lease/leases
+            kv/lease/leases cluster/member/add cluster/member/remove cluster/member/update
+            cluster/member/list cluster/member/promote maintenance/alarm maintenance/status
+            maintenance/defragment maintenance/hash maintenance/hashkv maintenance/snapshot
+            maintenance/transfer-leadership maintenance/downgrade auth/enable auth/disable
+            auth/status auth/authenticate auth/user/add auth/user/get auth/user/list
+            auth/user/delete auth/user/changepw auth/user/grant auth/user/revoke auth/role/add
+            auth/role/get auth/role/list auth/role/delete auth/role/grant auth/role/revoke
+            lock/lock lock/unlock election/campaign election/proclaim election/leader
+            election/observe election/resign
+            """;
 
     /// These run until the client disconnects.
     private static final List<String> ENDLESS = List.of("watch", "election/observe");
@@ -68,7 +83,7 @@ class GatewayWithoutAQuorumTest {
 
     private void assertThatAllGetAResponse(SimulatedServer server) {
         var responses = new TreeMap<String, CompletableFuture<Response>>();
-        for (var path : new TreeSet<>(GatewayPaths.methods().keySet())) {
+        for (var path : PATHS.strip().split("\\s+", -1)) {
             if (!ENDLESS.contains(path)) {
                 var body = BODIES.getOrDefault(path, "{}").replace('\'', '"').getBytes(UTF_8);
                 responses.put(path, http.sendAsync(server, "POST", "/v3/" + path, body));
@@ -78,6 +93,8 @@ class GatewayWithoutAQuorumTest {
         members.advance(Duration.ofSeconds(30));
 
         assertThat(responses)
-                .allSatisfy((path, response) -> assertThat(response).as(path).isCompleted());
+                .allSatisfy((path, response) -> assertThat(response).as(path).isCompleted())
+                .allSatisfy((path, response) ->
+                        assertThat(response.join().body()).as(path).doesNotContain("has no path"));
     }
 }

@@ -40,7 +40,7 @@ class ClusterEventsTest {
         var observer = servers.get(1);
         assertThat(eventsAfter(3, observer)).startsWith("STARTED 2");
 
-        http.postJson(observer, "/cluster/leader", "{'member':'3'}");
+        http.postJson(observer, "/v3/balsa.v1.AdminService/Transfer", "{'to':'3'}");
         assertThat(eventsAfter(5, observer)).containsExactly("STARTED 2", "LEADER_ELECTED 3");
         compact(observer);
         assertThat(eventsAfter(1, observer)).endsWith("COMPACTED 0");

@@ -56,7 +56,7 @@ class EveryEndpointTest {
                     etcdserverpb.Lease/LeaseKeepAlive, etcdserverpb.Lease/LeaseTimeToLive,
                     balsa.v1.LeaseService/Grant, balsa.v1.LeaseService/Status,
                     etcdserverpb.Cluster/MemberList, etcdserverpb.Maintenance/Status,
-                    etcdserverpb.Maintenance/Alarm, POST /storage/times,
+                    etcdserverpb.Maintenance/Alarm,
                     balsa.v1.KVService/RevisionTimes, POST /console/toml
                     """);
 
