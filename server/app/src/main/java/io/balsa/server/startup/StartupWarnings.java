@@ -240,7 +240,7 @@ public final class StartupWarnings {
         }
         return ("the configuration lists the members %s, but the cluster"
                         + " membership is %s: the membership in the Raft log is"
-                        + " authoritative; change it with commands such as 'balsa cluster"
+                        + " authoritative; change it with commands such as 'balsa member"
                         + " move', not by editing configuration files")
                 .formatted(listed, members);
     }
