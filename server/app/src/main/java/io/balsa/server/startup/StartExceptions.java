@@ -3,6 +3,8 @@ package io.balsa.server.startup;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.joining;
 
+import com.google.common.base.Throwables;
+
 import io.balsa.server.config.Listener;
 
 import java.io.IOException;
@@ -62,11 +64,7 @@ final class StartExceptions {
     }
 
     private static String rootCause(Throwable failure) {
-        var rootCause = failure;
-        while (rootCause.getCause() != null) {
-            rootCause = rootCause.getCause();
-        }
-        var words = String.valueOf(rootCause.getMessage());
+        var words = String.valueOf(Throwables.getRootCause(failure).getMessage());
         return NATIVE_PREFIX.matcher(words).replaceFirst("");
     }
 }

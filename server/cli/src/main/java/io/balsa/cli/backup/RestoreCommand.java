@@ -14,6 +14,7 @@ import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.PointInTime;
 import io.balsa.cli.terminal.ProgressBar;
+import io.balsa.raft.transport.PrintableText;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
@@ -22,7 +23,6 @@ import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 import io.balsa.server.startup.ClusterRestore;
 import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.server.startup.StartException;
-import io.balsa.server.telemetry.logging.TerminalSafeText;
 
 import org.jspecify.annotations.Nullable;
 
@@ -127,8 +127,8 @@ public final class RestoreCommand implements Callable<Integer> {
                     ProgressBar.to(err)
                             .during(progress::step, () -> restore(source, config, progress));
             Stream.concat(result.warnings().stream(), result.summary().flaws().stream())
-                    .forEach(line -> err.println("warning: " + TerminalSafeText.of(line)));
-            result.missing().forEach(line -> err.println("missing: " + TerminalSafeText.of(line)));
+                    .forEach(line -> err.println("warning: " + PrintableText.of(line)));
+            result.missing().forEach(line -> err.println("missing: " + PrintableText.of(line)));
             err.flush();
             output.print(json(result, config), text(result, config));
             return ExitCode.OK;

@@ -10,7 +10,7 @@ import io.balsa.cli.terminal.Json;
 import io.balsa.client.Endpoint;
 import io.balsa.client.admin.ClusterHealth;
 import io.balsa.client.admin.ClusterHealth.Status;
-import io.balsa.server.telemetry.logging.TerminalSafeText;
+import io.balsa.raft.transport.PrintableText;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -86,8 +86,8 @@ record HealthSummary(ClusterHealth health) {
     String text() {
         var text = new StringBuilder(headline()).append('\n');
         for (var problem : health.problems()) {
-            text.append("  - ").append(TerminalSafeText.of(problem.description())).append('\n');
-            text.append("    ").append(TerminalSafeText.of(problem.remedy())).append('\n');
+            text.append("  - ").append(PrintableText.of(problem.description())).append('\n');
+            text.append("    ").append(PrintableText.of(problem.remedy())).append('\n');
         }
         health.backup()
                 .ifPresent(backup ->
@@ -98,7 +98,7 @@ record HealthSummary(ClusterHealth health) {
                                                 backup.revision(),
                                                 backup.age().toSeconds(),
                                                 backup.checked(),
-                                                TerminalSafeText.of(backup.timeline()))));
+                                                PrintableText.of(backup.timeline()))));
         return text.toString();
     }
 

@@ -31,12 +31,12 @@ import io.balsa.raft.log.snapshot.file.SnapshotReport;
 import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;
+import io.balsa.raft.transport.PrintableText;
 import io.balsa.server.config.ServerConfig.LogKind;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 import io.balsa.server.startup.LogDirectories;
 import io.balsa.server.startup.StoppedMembers;
 import io.balsa.server.startup.directory.LogLocation.Subdirectories;
-import io.balsa.server.telemetry.logging.TerminalSafeText;
 
 import org.jspecify.annotations.Nullable;
 
@@ -355,7 +355,7 @@ public final class DataCommand {
                     case MEMBERSHIP -> MembershipFormat.decode(entry.payload()).toString();
                     case COMMAND -> command(entry);
                 };
-        var safe = TerminalSafeText.of(text);
+        var safe = PrintableText.of(text);
         return safe.length() <= TEXT_MAX ? safe : safe.substring(0, TEXT_MAX) + "…";
     }
 
@@ -493,7 +493,7 @@ public final class DataCommand {
                 SnapshotSummary.save(paths.getLast(), this::writeWithProgress, command.getErr())
                         .print(output);
                 missing.forEach(
-                        line -> command.getErr().println("missing: " + TerminalSafeText.of(line)));
+                        line -> command.getErr().println("missing: " + PrintableText.of(line)));
                 return ExitCode.OK;
             } catch (IOException failure) {
                 throw DataCommand.cannot("salvage", paths.getFirst(), failure);

@@ -14,7 +14,7 @@ import io.balsa.cli.terminal.Terminal;
 import io.balsa.client.Bytes;
 import io.balsa.client.KeyValue;
 import io.balsa.client.KvResponse;
-import io.balsa.server.telemetry.logging.TerminalSafeText;
+import io.balsa.raft.transport.PrintableText;
 
 import java.util.Base64;
 
@@ -151,7 +151,7 @@ public final class KeyValueFormatter {
 
         /// For a table cell: on one line.
         public static String text(Bytes bytes) {
-            return bytes.isText() ? TerminalSafeText.of(bytes.text()) : "base64:" + base64(bytes);
+            return bytes.isText() ? PrintableText.of(bytes.text()) : "base64:" + base64(bytes);
         }
 
         private static String base64(Bytes bytes) {

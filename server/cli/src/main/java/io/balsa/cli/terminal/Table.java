@@ -1,6 +1,6 @@
 package io.balsa.cli.terminal;
 
-import io.balsa.server.telemetry.logging.TerminalSafeText;
+import io.balsa.raft.transport.PrintableText;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class Table {
             throw new IllegalArgumentException(
                     "%d cells for %d columns".formatted(cells.length, widths.length));
         }
-        var row = Stream.of(cells).map(TerminalSafeText::of).toArray(String[]::new);
+        var row = Stream.of(cells).map(PrintableText::of).toArray(String[]::new);
         for (var i = 0; i < row.length; i++) {
             widths[i] = Math.max(widths[i], row[i].codePointCount(0, row[i].length()));
         }

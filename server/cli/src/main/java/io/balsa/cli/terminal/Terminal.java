@@ -1,6 +1,6 @@
 package io.balsa.cli.terminal;
 
-import io.balsa.server.telemetry.logging.TerminalSafeText;
+import io.balsa.raft.transport.PrintableText;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +31,7 @@ public final class Terminal {
         return Stream.of(text.split("\n", -1))
                 .map(line ->
                         Stream.of(line.split("\t", -1))
-                                .map(TerminalSafeText::of)
+                                .map(PrintableText::of)
                                 .collect(Collectors.joining("\t")))
                 .collect(Collectors.joining("\n"));
     }

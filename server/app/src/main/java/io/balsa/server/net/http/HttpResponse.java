@@ -49,23 +49,7 @@ public record HttpResponse(
 
     /// `{"error":"…"}`, which the port itself also uses.
     public static HttpResponse error(int status, String message) {
-        return json(status, "{\"error\":\"" + escaped(message) + "\"}");
-    }
-
-    /// Escapes text for a JSON string (RFC 8259 §7).
-    private static String escaped(String text) {
-        var escaped = new StringBuilder(text.length() + 16);
-        for (var i = 0; i < text.length(); i++) {
-            var character = text.charAt(i);
-            if (character == '"' || character == '\\') {
-                escaped.append('\\').append(character);
-            } else if (character < ' ') {
-                escaped.append("\\u%04x".formatted((int) character));
-            } else {
-                escaped.append(character);
-            }
-        }
-        return escaped.toString();
+        return Json.response(status, body -> body.put("error", message));
     }
 
     /// A copy with one more header.

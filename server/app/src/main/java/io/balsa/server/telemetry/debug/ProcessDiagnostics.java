@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadInfo;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.List;
@@ -22,6 +21,9 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+
+import javax.management.JMException;
+import javax.management.ObjectName;
 
 /// The diagnostics of a process that runs one member: its settings, log, threads and JVM.
 ///
@@ -44,7 +46,7 @@ public record ProcessDiagnostics(Supplier<String> settings, RecentLog log) imple
     @Override
     public Map<String, byte[]> collect(@Nullable Runnable profilePeriod) {
         var files = new TreeMap<String, byte[]>();
-        files.put("threads.txt", text(ThreadDump.take()));
+        files.put("threads.txt", text(threads()));
         if (profilePeriod != null) {
             try {
                 files.put("profile.jfr", Profile.record(profilePeriod));
@@ -155,41 +157,16 @@ public record ProcessDiagnostics(Supplier<String> settings, RecentLog log) imple
     }
 
     /// The stacks of all platform threads, as `jstack` prints them. It needs no disk.
-    static final class ThreadDump {
-        private static final int FRAMES_MAX = 100;
-
-        private ThreadDump() {}
-
-        static String take() {
-            var text = new StringBuilder();
-            var threads = ManagementFactory.getThreadMXBean();
-            for (var thread : threads.dumpAllThreads(true, false, FRAMES_MAX)) {
-                text.append(
-                        "\"%s\" #%d cpu=%dms\n   java.lang.Thread.State: %s\n"
-                                .formatted(
-                                        thread.getThreadName(),
-                                        thread.getThreadId(),
-                                        threads.getThreadCpuTime(thread.getThreadId()) / 1_000_000,
-                                        state(thread)));
-                var frames = thread.getStackTrace();
-                for (var depth = 0; depth < frames.length; depth++) {
-                    text.append("\tat ").append(frames[depth]).append('\n');
-                    for (var monitor : thread.getLockedMonitors()) {
-                        if (monitor.getLockedStackDepth() == depth) {
-                            text.append("\t- locked ").append(monitor).append('\n');
-                        }
-                    }
-                }
-                text.append('\n');
-            }
-            return text.toString();
-        }
-
-        private static String state(ThreadInfo thread) {
-            var owner = thread.getLockOwnerName();
-            return thread.getThreadState()
-                    + (thread.getLockName() == null ? "" : " on " + thread.getLockName())
-                    + (owner == null ? "" : " owned by \"" + owner + "\"");
+    private static String threads() {
+        try {
+            var commands = new ObjectName("com.sun.management:type=DiagnosticCommand");
+            Object[] noOptions = {new String[0]};
+            String[] signature = {String[].class.getName()};
+            return (String)
+                    ManagementFactory.getPlatformMBeanServer()
+                            .invoke(commands, "threadPrint", noOptions, signature);
+        } catch (JMException failure) {
+            return "cannot list the threads: " + failure + "\n";
         }
     }
 }

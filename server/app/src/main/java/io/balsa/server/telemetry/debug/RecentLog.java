@@ -4,7 +4,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 
-import io.balsa.server.telemetry.logging.TerminalSafeText;
+import io.balsa.raft.transport.PrintableText;
 
 import org.slf4j.LoggerFactory;
 
@@ -63,7 +63,7 @@ public final class RecentLog extends AppenderBase<ILoggingEvent> {
                 .append(" " + event.getLevel() + " ")
                 .append(logger.substring(logger.lastIndexOf('.') + 1))
                 .append(" - ")
-                .append(TerminalSafeText.of(EXCEPTION.matcher(message).replaceFirst("$1")))
+                .append(PrintableText.of(EXCEPTION.matcher(message).replaceFirst("$1")))
                 .append('\n');
         var cause = event.getThrowableProxy();
         for (var i = 0; cause != null && i < CAUSES_MAX; i++, cause = cause.getCause()) {

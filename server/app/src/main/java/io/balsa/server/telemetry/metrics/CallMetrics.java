@@ -1,5 +1,8 @@
 package io.balsa.server.telemetry.metrics;
 
+import static com.google.common.base.CaseFormat.UPPER_CAMEL;
+import static com.google.common.base.CaseFormat.UPPER_UNDERSCORE;
+
 import static io.balsa.server.telemetry.metrics.Exposition.USUAL_BUCKETS;
 import static io.balsa.server.telemetry.metrics.Exposition.doubling;
 
@@ -19,7 +22,6 @@ import io.grpc.Status;
 
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /// The gRPC calls of clients: under the names of Go's gRPC middleware, and under etcd's own names
@@ -180,13 +182,7 @@ record CallMetrics(CallCounts calls, boolean isExtensive) {
         return switch (code) {
             case OK -> "OK";
             case CANCELLED -> "Canceled";
-            default -> {
-                var name = new StringBuilder();
-                for (var word : code.name().split("_", -1)) {
-                    name.append(word.charAt(0)).append(word.substring(1).toLowerCase(Locale.ROOT));
-                }
-                yield name.toString();
-            }
+            default -> UPPER_UNDERSCORE.to(UPPER_CAMEL, code.name());
         };
     }
 }

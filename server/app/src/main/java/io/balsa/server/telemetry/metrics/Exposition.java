@@ -132,8 +132,7 @@ record Exposition(StringBuilder text, Labels common) {
             }
             text.append(header).append(name).append(suffix).append(braces).append(' ');
             header = "";
-            (value == Math.rint(value) ? text.append((long) value) : text.append(value))
-                    .append('\n');
+            (value == (long) value ? text.append((long) value) : text.append(value)).append('\n');
         }
     }
 

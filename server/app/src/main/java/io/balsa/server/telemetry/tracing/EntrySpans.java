@@ -6,11 +6,12 @@ import io.balsa.raft.core.Effect;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.spi.Entry;
-import io.balsa.server.telemetry.tracing.Tracing.EpochClock;
 import io.opentelemetry.api.trace.Tracer;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -22,7 +23,6 @@ final class EntrySpans implements Observer {
     private static final int FOLLOWED_MAX = 10_000;
 
     private final Tracer tracer;
-    private final EpochClock clock;
 
     /// When the write of each entry began, by index; and when the member learned that entries are
     /// committed, by the last index.
@@ -34,14 +34,13 @@ final class EntrySpans implements Observer {
     /// In Unix nanoseconds.
     private record Period(long from, long to) {}
 
-    EntrySpans(Tracer tracer, EpochClock clock) {
+    EntrySpans(Tracer tracer) {
         this.tracer = tracer;
-        this.clock = clock;
     }
 
     @Override
     public void onWritten(List<Entry> entries, long nanos) {
-        var now = clock.now();
+        var now = now();
         for (var entry : entries) {
             var trace = trace(entry);
             if (trace != null) {
@@ -55,14 +54,14 @@ final class EntrySpans implements Observer {
     public void onEffects(List<Effect> effects) {
         for (var effect : effects) {
             if (effect instanceof Effect.Commit(var index)) {
-                remember(commits, index, clock.now());
+                remember(commits, index, now());
             }
         }
     }
 
     @Override
     public void onApply(EntryId id) {
-        applyBegun = clock.now();
+        applyBegun = now();
     }
 
     @Override
@@ -71,8 +70,13 @@ final class EntrySpans implements Observer {
         var trace = trace(entry);
         if (trace != null) {
             emit("committed", trace, entry.id(), committing);
-            emit("applied", trace, entry.id(), new Period(applyBegun, clock.now()));
+            emit("applied", trace, entry.id(), new Period(applyBegun, now()));
         }
+    }
+
+    /// The current time in Unix nanoseconds.
+    private static long now() {
+        return ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now());
     }
 
     private static @Nullable TraceContext trace(Entry entry) {

@@ -31,9 +31,6 @@ import org.slf4j.LoggerFactory;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpTimeoutException;
-import java.time.Clock;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -119,23 +116,13 @@ public final class Tracing implements AutoCloseable {
 
     /// Traces entries on this member.
     public Observer entries() {
-        return new EntrySpans(tracer, new EpochClock());
+        return new EntrySpans(tracer);
     }
 
     /// Flushes the remaining spans, with a short timeout.
     @Override
     public void close() {
         provider.shutdown().join(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
-    }
-
-    /// The wall clock for span timestamps.
-    static final class EpochClock {
-        private final Clock clock = Clock.systemUTC();
-
-        /// The current time in Unix nanoseconds.
-        long now() {
-            return ChronoUnit.NANOS.between(Instant.EPOCH, clock.instant());
-        }
     }
 
     /// Sends spans to the trace collector. Logs one line when exporting starts to fail, fails for a

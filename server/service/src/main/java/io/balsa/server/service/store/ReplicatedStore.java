@@ -389,12 +389,8 @@ public final class ReplicatedStore {
 
     /// Executes a command that is only valid under the leader of `term`. It is not retried.
     public CompletableFuture<StoreResult> executeInTerm(Command command, long term) {
-        Supplier<CompletableFuture<StoreResult>> write =
-                () ->
-                        node.propose(CommandFormat.encode(command), UNCOPIED.inTerm(term))
-                                .thenApply(
-                                        done -> new StoreResult(done.id(), done.result().result()));
-        return write.get();
+        return node.propose(CommandFormat.encode(command), UNCOPIED.inTerm(term))
+                .thenApply(done -> new StoreResult(done.id(), done.result().result()));
     }
 
     /// Reads the store with any function, without checking permissions.

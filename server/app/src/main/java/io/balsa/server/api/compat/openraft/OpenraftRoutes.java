@@ -1,5 +1,8 @@
 package io.balsa.server.api.compat.openraft;
 
+import static com.google.common.base.CaseFormat.UPPER_CAMEL;
+import static com.google.common.base.CaseFormat.UPPER_UNDERSCORE;
+
 import static io.balsa.server.net.http.HttpMethod.POST;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -35,13 +38,11 @@ import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.store.StoreResult;
-import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -196,7 +197,8 @@ public final class OpenraftRoutes {
             }
             return switch (failure.reason()) {
                 case NO_LEADER, NOT_LEADER -> forward(failure);
-                default -> named(reasonName(failure.reason()), failure);
+                default ->
+                        named(UPPER_UNDERSCORE.to(UPPER_CAMEL, failure.reason().name()), failure);
             };
         }
 
@@ -219,17 +221,6 @@ public final class OpenraftRoutes {
                                     .putObject(reasonName)
                                     .put("message", failure.getMessage())
                                     .put("may_have_happened", failure.mayHaveBeenApplied()));
-        }
-
-        /// Turns `LEADER_LOST` into `LeaderLost`.
-        private static String reasonName(Reason reason) {
-            var reasonName = new StringBuilder();
-            for (var part : reason.name().split("_", -1)) {
-                reasonName
-                        .append(part.charAt(0))
-                        .append(part.substring(1).toLowerCase(Locale.ROOT));
-            }
-            return reasonName.toString();
         }
     }
 
