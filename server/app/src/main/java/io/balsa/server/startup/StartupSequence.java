@@ -175,8 +175,8 @@ public final class StartupSequence {
         return new MemberEnvironment(
                 cluster,
                 parts.add(new ProcessRuntime()),
-                new MemberEnvironment.Disks(
-                        new ProbeFile(config.node().dataDirectory()), backupDestination()),
+                new ProbeFile(config.node().dataDirectory()),
+                backupDestination(),
                 adminToken(),
                 Tuning.forHeap(Runtime.getRuntime().maxMemory()),
                 AuditSink.logger(),

@@ -38,8 +38,8 @@ import io.balsa.server.service.lifecycle.RecoveryFiles;
 import io.balsa.server.service.lifecycle.Supervisor;
 import io.balsa.server.service.lifecycle.Supervisor.PeerNetwork;
 import io.balsa.server.service.lifecycle.Supervisor.Storage;
+import io.balsa.server.service.member.GracefulShutdown.ShutdownSteps;
 import io.balsa.server.service.member.Member;
-import io.balsa.server.service.member.Member.ShutdownSteps;
 import io.balsa.server.service.member.MemberEnvironment;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.runtime.Scheduler;
@@ -503,12 +503,11 @@ public final class SimulatedServer implements FaultTarget {
         return new MemberEnvironment(
                 ClusterId.of(config),
                 process,
-                new MemberEnvironment.Disks(
-                        this::probeDisk,
-                        new Archive(
-                                cluster.objectStore().connect(process, objectStoreRandom),
-                                SimulatedObjectStore.KEYS,
-                                "")),
+                this::probeDisk,
+                new Archive(
+                        cluster.objectStore().connect(process, objectStoreRandom),
+                        SimulatedObjectStore.KEYS,
+                        ""),
                 token == null ? null : token::equals,
                 cluster.tuning(),
                 cluster.auditSinkOf(this),

@@ -57,7 +57,12 @@ public final class Autopilot {
     private static final Logger LOG = LoggerFactory.getLogger(Autopilot.class);
 
     private final AutopilotSettings settings;
-    private final Parts member;
+    private final Node<?> node;
+    private final ReplicatedStore store;
+    private final ClusterAdmin admin;
+    private final HealthMonitor health;
+    private final int priority;
+    private final long electionNanos;
     private final Scheduler clock;
 
     private Set<MemberId> promotable = Set.of();
@@ -66,26 +71,30 @@ public final class Autopilot {
     private String lastProblem = "";
     private boolean isBusy;
 
-    /// The member that it runs on.
-    ///
+    /// @param priority this member's
     /// @param electionNanos its minimum election timeout
-    public record Parts(
+    public Autopilot(
+            AutopilotSettings settings,
             Node<?> node,
             ReplicatedStore store,
             ClusterAdmin admin,
             HealthMonitor health,
             int priority,
-            long electionNanos) {}
-
-    public Autopilot(AutopilotSettings settings, Parts member, Scheduler clock) {
+            long electionNanos,
+            Scheduler clock) {
         this.settings = settings;
-        this.member = member;
+        this.node = node;
+        this.store = store;
+        this.admin = admin;
+        this.health = health;
+        this.priority = priority;
+        this.electionNanos = electionNanos;
         this.clock = clock;
     }
 
     /// Runs until the scheduler shuts down.
     public void start() {
-        if (settings.isEnabled() || member.priority < PRIORITY_MAX) {
+        if (settings.isEnabled() || priority < PRIORITY_MAX) {
             clock.repeat(this::poll, PERIOD_NANOS);
         }
     }
@@ -94,13 +103,8 @@ public final class Autopilot {
         return settings;
     }
 
-    /// This member's minimum election timeout.
-    public long electionNanos() {
-        return member.electionNanos;
-    }
-
     private void poll() {
-        var state = member.node.state();
+        var state = node.state();
         if (settings.isEnabled()) {
             logPromotions(state);
         }
@@ -147,7 +151,7 @@ public final class Autopilot {
                         "autopilot: readmitting {}: it has returned with an older copy of its data,"
                                 + " and counts again once it has caught up",
                         describe(id, state));
-                return member.node.membership().allowNextRevert(id, true);
+                return node.membership().allowNextRevert(id, true);
             }
         }
         if (!settings.removesDeadMembers() || !isSettled(state)) {
@@ -156,7 +160,7 @@ public final class Autopilot {
         var membership = state.membership();
         var hasSpareVoters = membership.voters().size() > settings.votersMin();
         for (var id : membership.members().reversed()) {
-            if (member.health.nanosIn(id, State.UNREACHABLE) >= settings.deadNanos()
+            if (health.nanosIn(id, State.UNREACHABLE) >= settings.deadNanos()
                     && (hasSpareVoters || !membership.isVoter(id))) {
                 var seconds = NANOSECONDS.toSeconds(settings.deadNanos());
                 return remove(id, "it has not responded for %d s".formatted(seconds), state);
@@ -180,7 +184,7 @@ public final class Autopilot {
 
     /// Whether a member has responded recently. Call it on the scheduler thread of the leader.
     public boolean responds(MemberId other) {
-        return member.health.stateOf(other) != State.UNREACHABLE;
+        return health.stateOf(other) != State.UNREACHABLE;
     }
 
     /// Removes the first of these members, provided that all of them are gone. Call it on the
@@ -194,8 +198,8 @@ public final class Autopilot {
             var nanosMin =
                     obstacle.getValue().isSuperseded()
                             ? 2 * PERIOD_NANOS // One failed connection removes no member.
-                            : Math.max(member.electionNanos, settings.stabilizationNanos());
-            if (member.health.nanosIn(id, State.UNREACHABLE) < nanosMin) {
+                            : Math.max(electionNanos, settings.stabilizationNanos());
+            if (health.nanosIn(id, State.UNREACHABLE) < nanosMin) {
                 return failedFuture(
                         RequestFailure.rejected(
                                 Reason.CHANGE_REJECTED,
@@ -213,15 +217,14 @@ public final class Autopilot {
     private CompletableFuture<?> remove(MemberId id, String reason, RaftState state) {
         var who = describe(id, state);
         var removal = new Remove(new TreeSet<>(Set.of(id)), false);
-        return member.admin
-                .submit(
+        return admin.submit(
                         new Conditional(removal, state.effective().id()),
-                        () -> member.node.state().term() != state.term() || responds(id))
+                        () -> node.state().term() != state.term() || responds(id))
                 .thenRun(() -> LOG.info("autopilot: removed {}: {}", who, reason));
     }
 
     private String describe(MemberId id, RaftState state) {
-        var name = member.store.members().getOrDefault(id, MemberAttributes.NONE).name();
+        var name = store.members().getOrDefault(id, MemberAttributes.NONE).name();
         var address = state.membership().addresses().getOrDefault(id, "");
         return "member %s (%s)".formatted(id, name.isEmpty() ? address : name + " at " + address);
     }
@@ -231,12 +234,12 @@ public final class Autopilot {
     /// The healthy voter with the highest priority, for a leader that shuts down. Null if all have
     /// the same, so that the longest log decides. Thread-safe.
     public @Nullable MemberId successor() {
-        var state = member.node.state();
+        var state = node.state();
         var healthy = new TreeMap<Integer, MemberId>();
         for (var voter : state.membership().voters()) {
-            var priority = member.health.priorityOf(voter);
-            if (priority >= 0 && member.health.stateOf(voter) == State.UP) {
-                healthy.putIfAbsent(priority, voter);
+            var reported = health.priorityOf(voter);
+            if (reported >= 0 && health.stateOf(voter) == State.UP) {
+                healthy.putIfAbsent(reported, voter);
             }
         }
         return healthy.size() > 1 ? healthy.lastEntry().getValue() : null;
@@ -248,12 +251,12 @@ public final class Autopilot {
         var isPausing =
                 state.term() == transferTerm
                         && clock.nanoTime() - transferNanos < TRANSFER_PAUSE_NANOS;
-        var nanosMin = member.priority == 0 ? 1 : Math.max(1, settings.stabilizationNanos());
+        var nanosMin = priority == 0 ? 1 : Math.max(1, settings.stabilizationNanos());
         var best =
                 state.membership().voters().stream()
-                        .filter(voter -> member.health.priorityOf(voter) > member.priority)
-                        .filter(voter -> member.health.nanosIn(voter, State.UP) >= nanosMin)
-                        .max(Comparator.comparingInt(member.health::priorityOf))
+                        .filter(voter -> health.priorityOf(voter) > priority)
+                        .filter(voter -> health.nanosIn(voter, State.UP) >= nanosMin)
+                        .max(Comparator.comparingInt(health::priorityOf))
                         .orElse(null);
         if (best == null || isPausing || !isSettled(state)) {
             return null;
@@ -264,9 +267,9 @@ public final class Autopilot {
                 "autopilot: transferring leadership to {}: its priority is {}, and this"
                         + " member's is {}",
                 describe(best, state),
-                member.health.priorityOf(best),
-                member.priority);
-        return member.node.membership().transferLeadership(best);
+                health.priorityOf(best),
+                priority);
+        return node.membership().transferLeadership(best);
     }
 
     /// What an operator decides about [Autopilot]. The leader's settings apply.

@@ -9,6 +9,7 @@ import io.balsa.raft.RaftState;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.RaftSetup;
 import io.balsa.server.service.backup.ContinuousBackup;
 import io.balsa.server.service.backup.archive.Timeline.Notice;
 import io.balsa.server.service.health.PeerReports.Known;
@@ -50,7 +51,11 @@ public final class HealthMonitor {
     /// A member lags if it lacks what was committed this long ago. It exceeds the age of a report.
     static final long LAG_NANOS = SECONDS.toNanos(10);
 
-    private final Parts parts;
+    private final ReplicatedStore store;
+    private final LeaderPresence presence;
+    private final UpkeepTask upkeep;
+    private final @Nullable ContinuousBackup backups;
+    private final int priority;
     private final ReportTransport transport;
     private final Timing timing;
     private final ServiceRuntime runtime;
@@ -77,36 +82,32 @@ public final class HealthMonitor {
     private List<?> sentSummary = List.of();
     private long polls;
 
-    /// The services of the member that it reports on.
-    ///
-    /// @param backups null without a continuous backup
-    public record Parts(
-            ReplicatedStore store,
-            PeerReports peers,
-            LeaderPresence leader,
-            UpkeepTask upkeep,
-            @Nullable ContinuousBackup backups,
-            int priority) {}
-
     private record Commit(long nanos, long index) {}
 
-    private HealthMonitor(
-            Parts parts, ReportTransport transport, Timing timing, ServiceRuntime runtime) {
-        this.parts = parts;
-        this.transport = transport;
-        this.timing = timing;
-        this.runtime = runtime;
-        this.peers = parts.peers;
-        this.incarnation = runtime.random().nextLong();
-    }
-
     /// Starts to exchange reports, until the scheduler shuts down.
-    public static HealthMonitor start(
-            Parts parts, ReportTransport transport, Timing timing, ServiceRuntime runtime) {
-        var monitor = new HealthMonitor(parts, transport, timing, runtime);
-        transport.deliverTo(monitor.peers);
-        runtime.scheduler().repeat(monitor::poll, POLL_NANOS);
-        return monitor;
+    ///
+    /// @param backups null without a continuous backup
+    public HealthMonitor(
+            ReplicatedStore store,
+            PeerReports peers,
+            LeaderPresence presence,
+            UpkeepTask upkeep,
+            @Nullable ContinuousBackup backups,
+            ReportTransport transport,
+            RaftSetup<?> raft,
+            ServiceRuntime runtime) {
+        this.store = store;
+        this.peers = peers;
+        this.presence = presence;
+        this.upkeep = upkeep;
+        this.backups = backups;
+        this.transport = transport;
+        this.priority = raft.options().priority();
+        this.timing = raft.timing();
+        this.runtime = runtime;
+        this.incarnation = runtime.random().nextLong();
+        transport.deliverTo(peers);
+        runtime.scheduler().repeat(this::poll, POLL_NANOS);
     }
 
     /// Sets what should be the same on all members.
@@ -140,13 +141,13 @@ public final class HealthMonitor {
 
     /// The leader's verdict or, without one, this member's own. Never blocks.
     public ClusterHealth verdict() {
-        var state = parts.store.state();
+        var state = store.state();
         return HealthAssessment.withPendingPromotions(latestVerdict(state), state);
     }
 
     private ClusterHealth latestVerdict(RaftState state) {
         var leader = state.leader();
-        if (leader != null && !leader.equals(state.member()) && parts.leader.hasLeader()) {
+        if (leader != null && !leader.equals(state.member()) && presence.hasLeader()) {
             var known = peers.of(leader);
             var verdict = known.report().getVerdict();
             if (known.isFresh() && verdict.getTerm() == state.term()) {
@@ -158,13 +159,13 @@ public final class HealthMonitor {
 
     /// The state of a member now. Only the leader's is reliable.
     public State stateOf(MemberId member) {
-        return view(parts.store.state()).stateOf(member);
+        return view(store.state()).stateOf(member);
     }
 
     /// For how long this leader has seen a follower in that state, at most since the start of its
     /// term and without its own pauses. 0 if the follower is in another state now.
     public long nanosIn(MemberId follower, State state) {
-        return view(parts.store.state()).nanosIn(follower, state);
+        return view(store.state()).nanosIn(follower, state);
     }
 
     /// The priority of another member as leader; -1 if it has not reported recently.
@@ -178,7 +179,7 @@ public final class HealthMonitor {
     /// @return the latest metrics of each member, including this one; none for a silent member
     public Map<MemberId, Map<String, Double>> exchangeSamples(Map<String, Double> own) {
         samples = own;
-        var state = parts.store.state();
+        var state = store.state();
         var all = new TreeMap<MemberId, Map<String, Double>>();
         for (var member : state.membership().members()) {
             var known = peers.of(member);
@@ -194,21 +195,21 @@ public final class HealthMonitor {
         known.replace(state.member(), Known.ofSelf(report(state).build()));
         return new ClusterView(
                 state,
-                parts.leader.hasLeader(),
+                presence.hasLeader(),
                 known,
-                parts.store.members(),
+                store.members(),
                 overdueIndex,
                 timing.electionMaxNanos(),
                 streaks);
     }
 
     private ClusterHealth assess(ClusterView view) {
-        return new HealthAssessment(view, parts.store, usage, runtime.wallClock().instant())
+        return new HealthAssessment(view, store, usage, runtime.wallClock().instant())
                 .verdict(whyNoLeader);
     }
 
     private void poll() {
-        var state = parts.store.state();
+        var state = store.state();
         var isDue = polls++ % POLLS_PER_REPORT == 0;
         if (isDue) {
             peers.retain(state.membership().members());
@@ -239,12 +240,11 @@ public final class HealthMonitor {
     }
 
     private void measureStore() {
-        damagedFiles = parts.upkeep.statistics().damaged().size();
+        damagedFiles = upkeep.statistics().damaged().size();
         if (!isMeasuring) {
             isMeasuring = true;
             var _ =
-                    parts.store
-                            .queryAsCluster(StoreUsage::of, Consistency.LOCAL)
+                    store.queryAsCluster(StoreUsage::of, Consistency.LOCAL)
                             .thenAccept(measured -> usage = measured)
                             .whenComplete((_, _) -> isMeasuring = false);
         }
@@ -256,18 +256,18 @@ public final class HealthMonitor {
                         .setSentUnixMs(runtime.wallClock().millis())
                         .setState(ownState(state))
                         .setAppliedIndex(state.appliedIndex())
-                        .setPriority(parts.priority)
+                        .setPriority(priority)
                         .putAllSamples(samples)
                         .addAllDroppedEntries(droppedEntries)
-                        .setWaitsForValue(parts.store.isWaitingForValue())
-                        .setLostKeys(parts.upkeep.lostKeys())
+                        .setWaitsForValue(store.isWaitingForValue())
+                        .setLostKeys(upkeep.lostKeys())
                         .setDamagedFiles(damagedFiles);
-        parts.store.divergedFrom().forEach(other -> report.addDivergedFrom(other.value()));
-        if (parts.upkeep.space().isNearlyFull()) {
-            report.setDiskFreeBytes(parts.upkeep.space().freeBytes());
+        store.divergedFrom().forEach(other -> report.addDivergedFrom(other.value()));
+        if (upkeep.space().isNearlyFull()) {
+            report.setDiskFreeBytes(upkeep.space().freeBytes());
         }
-        if (parts.backups != null) {
-            report.setBackups(backups(parts.backups));
+        if (backups != null) {
+            report.setBackups(backups(backups));
         }
         for (var certificate : certificates.get().entrySet()) {
             report.addExpiringCertificatesBuilder()

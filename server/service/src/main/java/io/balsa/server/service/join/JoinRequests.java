@@ -81,24 +81,23 @@ public final class JoinRequests {
         }
     }
 
-    /// The services of the member that serves the requests.
-    public record Services(
-            ReplicatedStore store, ClusterAdmin admin, Autopilot autopilot, Scheduler clock) {}
-
     /// @param growth fails with the remedy if the cluster of this sole voter must not grow
     public JoinRequests(
             long cluster,
-            Services services,
+            ReplicatedStore store,
+            ClusterAdmin admin,
+            Autopilot autopilot,
+            Scheduler clock,
             Policy policy,
             JoinAudit audit,
             Supplier<CompletableFuture<?>> growth) {
         this.growth = growth;
         this.audit = audit;
         this.cluster = cluster;
-        this.store = services.store;
-        this.admin = services.admin;
-        this.autopilot = services.autopilot;
-        this.clock = services.clock;
+        this.store = store;
+        this.admin = admin;
+        this.autopilot = autopilot;
+        this.clock = clock;
         this.policy = policy;
     }
 

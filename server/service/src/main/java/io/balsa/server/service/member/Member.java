@@ -15,7 +15,6 @@ import io.balsa.raft.RaftState;
 import io.balsa.raft.Subscription;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.model.Role;
 import io.balsa.raft.node.Node;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.server.service.admission.AdmissionController;
@@ -43,7 +42,7 @@ import io.balsa.server.service.join.JoinRequests;
 import io.balsa.server.service.join.JoinRequests.JoinAudit;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.lock.Locks;
-import io.balsa.server.service.member.MemberEnvironment.Tuning;
+import io.balsa.server.service.member.GracefulShutdown.ShutdownSteps;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.MemberPublication;
 import io.balsa.server.service.pipeline.AccessControl;
@@ -52,7 +51,6 @@ import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.StoreRequests;
 import io.balsa.server.service.quota.QuotaReplication;
 import io.balsa.server.service.quota.QuotaReplication.QuotaSizing;
-import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.RequestDeadlines;
 import io.balsa.server.service.runtime.Scheduler;
@@ -66,10 +64,7 @@ import io.balsa.server.service.watch.WatchEvent;
 import io.balsa.server.service.watch.WatchHub;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -81,7 +76,6 @@ import java.util.function.Supplier;
 /// **Life cycle.** [#start] it, open its ports, then call [#onListening] and [#listenToPeers]. End
 /// it with [#shutDown].
 public final class Member implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Member.class);
 
     /// A leader reconnects to a member that has started, and sends a heartbeat, within this time.
     private static final long LEADER_CONTACT_NANOS = SECONDS.toNanos(1);
@@ -124,39 +118,42 @@ public final class Member implements AutoCloseable {
 
     private volatile RequestValidation validation;
 
-    /// The Raft node that the services are built on.
-    private record Core(
-            RaftSetup<LazyResult> setup,
+    private Member(
+            RaftSetup<LazyResult> raft,
             Node<LazyResult> node,
             KvStore replica,
             LeaseClock leaseClock,
             CompactionLog compactions,
-            ReportTransport reports) {}
-
-    private Member(
-            Core core,
+            ReportTransport transport,
             WatchEvent.EventEncoder events,
             MemberSettings settings,
             MemberEnvironment environment) {
-        var raft = core.setup;
-        var replica = core.replica;
         var runtime = environment.runtime();
+        var tuning = environment.tuning();
         var electionNanos = raft.timing().electionMinNanos();
         this.settings = settings;
         this.latest = settings;
         this.environment = environment;
         this.scheduler = runtime.scheduler();
-        this.node = core.node;
-        this.transport = core.reports;
-        this.deadlines = deadlines(electionNanos);
+        this.node = node;
+        this.transport = transport;
+        this.deadlines =
+                new RequestDeadlines(scheduler, tuning.baseTimeoutNanos() + 2 * electionNanos);
         this.store = new ReplicatedStore(node, replica, deadlines, storeOptions(raft, replica));
         this.publication = new MemberPublication(store, scheduler);
         this.validation = new RequestValidation(settings.requests());
         this.requests = new StoreRequests(store, () -> validation, environment.listener());
         this.admission = new AdmissionController(runtime, deadlines.timeoutNanos());
         var tokens = UserTokens.start(settings.access().tokens(), store, runtime);
-        this.login = new Login(store, passwords(environment.tuning()), tokens, runtime.random());
-        this.pipeline = pipeline(tokens);
+        var passwords =
+                new Passwords(
+                        runtime,
+                        tuning.passwordCost(),
+                        tuning.queuedLoginsMax(),
+                        deadlines.timeoutNanos());
+        this.login = new Login(store, passwords, tokens, runtime.random());
+        this.pipeline =
+                new Pipeline(accessControl(tokens), admission, environment.audit(), runtime);
         this.membership = membership(electionNanos);
         this.watches = WatchHub.start(replica, events, settings.watches(), runtime);
         this.states =
@@ -165,24 +162,48 @@ public final class Member implements AutoCloseable {
                     resumeRequestsIfLed(state);
                 });
 
-        this.leases = Leases.start(requests, core.leaseClock, electionNanos, runtime);
+        this.leases = Leases.start(requests, leaseClock, electionNanos, runtime);
         this.locks = Locks.start(requests, watches, leases, scheduler);
         this.readiness = new Readiness(store, runtime);
         this.leaderPresence = new LeaderPresence(node::state, electionNanos, scheduler);
         var peers = new PeerReports(runtime, node::state);
         var clock = new ClusterClock(runtime.wallClock(), scheduler::nanoTime, peers);
         this.time = new TimeMarker(store, replica, clock, scheduler);
-        this.backupRequests = new BackupRequests(backupFactory(replica));
-        this.diskProbe = new DiskProbe(environment.disks().probe(), runtime);
+        this.backupRequests =
+                new BackupRequests(new BackupFactory(store, environment.cluster(), replica::pin));
+        this.diskProbe = new DiskProbe(environment.probeFile(), runtime);
         this.applyProbe = new ApplyProbe(store, scheduler);
         this.backups = startBackup(replica);
-        this.compactions = core.compactions;
-        this.upkeep = startUpkeep(replica);
+        this.compactions = compactions;
+        this.upkeep =
+                new UpkeepTask(
+                        replica.upkeep(),
+                        store,
+                        node,
+                        compactions,
+                        settings.scrubIntervalNanos(),
+                        runtime);
         this.quota =
                 new QuotaReplication(
                         store, () -> latest.quota(), upkeep, node.switches(), scheduler);
-        this.health = startHealth(core, peers);
-        this.autopilot = autopilot(raft);
+        this.health =
+                new HealthMonitor(
+                        store, peers, leaderPresence, upkeep, backups, transport, raft, runtime);
+        this.autopilot =
+                new Autopilot(
+                        settings.autopilot(),
+                        node,
+                        store,
+                        membership.admin(),
+                        health,
+                        raft.options().priority(),
+                        electionNanos,
+                        scheduler);
+        AutomaticCompaction.start(
+                store, time, () -> latest.history(), tuning.compactionPeriodNanos(), scheduler);
+        EarlySnapshots.start(store, node.trigger(), raft.snapshots().policy(), scheduler);
+        quota.start();
+        autopilot.start();
     }
 
     /// Starts a member, which restores its store from its snapshot and its log.
@@ -208,22 +229,16 @@ public final class Member implements AutoCloseable {
         var node = Node.start(raft.withTransport(reports));
         node.switches().promote(false); // Until QuotaReplication has seen that the store fits.
         try {
-            var member =
-                    new Member(
-                            new Core(raft, node, replica, leaseClock, compactions, reports),
-                            events,
-                            settings,
-                            environment);
-            AutomaticCompaction.start(
-                    member.store,
-                    member.time,
-                    () -> member.latest.history(),
-                    environment.tuning().compactionPeriodNanos(),
-                    clock);
-            EarlySnapshots.start(member.store, node.trigger(), raft.snapshots().policy(), clock);
-            member.quota.start();
-            member.autopilot.start();
-            return member;
+            return new Member(
+                    raft,
+                    node,
+                    replica,
+                    leaseClock,
+                    compactions,
+                    reports,
+                    events,
+                    settings,
+                    environment);
         } catch (RuntimeException | Error failure) {
             node.close();
             throw failure;
@@ -238,30 +253,12 @@ public final class Member implements AutoCloseable {
                 QuotaSizing.fit(settings.quota(), DiskSpace.measureCapacity(replica.upkeep())));
     }
 
-    private RequestDeadlines deadlines(long electionNanos) {
-        var timeoutNanos = environment.tuning().baseTimeoutNanos() + 2 * electionNanos;
-        return new RequestDeadlines(scheduler, timeoutNanos);
-    }
-
-    private Pipeline pipeline(UserTokens tokens) {
-        return new Pipeline(
-                accessControl(tokens), admission, environment.audit(), environment.runtime());
-    }
-
     private AccessControl accessControl(UserTokens tokens) {
         var adminToken = environment.adminToken();
         var authenticator =
                 new Authenticator(tokens, adminToken, settings.access().commonNameIsUser());
         var rootPassword = RootPassword.start(settings.access().rootPassword(), login, scheduler);
         return new AccessControl(store, authenticator, adminPolicy(), rootPassword);
-    }
-
-    private Passwords passwords(Tuning tuning) {
-        return new Passwords(
-                environment.runtime(),
-                tuning.passwordCost(),
-                tuning.queuedLoginsMax(),
-                deadlines.timeoutNanos());
     }
 
     private AdminPolicy adminPolicy() {
@@ -280,18 +277,6 @@ public final class Member implements AutoCloseable {
         }
         return new MembershipRequests(
                 new ClusterAdmin(node, deadlines), settings.access().isJoining(), hasListened);
-    }
-
-    private Autopilot autopilot(RaftSetup<LazyResult> raft) {
-        var parts =
-                new Autopilot.Parts(
-                        node,
-                        store,
-                        membership.admin(),
-                        health,
-                        raft.options().priority(),
-                        raft.timing().electionMinNanos());
-        return new Autopilot(settings.autopilot(), parts, scheduler);
     }
 
     /// A removed member receives no more changes, so clients must watch at another member.
@@ -314,13 +299,9 @@ public final class Member implements AutoCloseable {
         }
     }
 
-    private BackupFactory backupFactory(KvStore replica) {
-        return new BackupFactory(store, environment.cluster(), replica::pin);
-    }
-
     private @Nullable ContinuousBackup startBackup(KvStore replica) {
         var configured = settings.backups();
-        var destination = environment.disks().backups();
+        var destination = environment.backups();
         if (configured == null || destination == null) {
             return null;
         }
@@ -334,27 +315,6 @@ public final class Member implements AutoCloseable {
                         destination,
                         environment.tuning().backupObjectBytes(),
                         environment.runtime()));
-    }
-
-    private UpkeepTask startUpkeep(KvStore replica) {
-        return UpkeepTask.start(
-                new UpkeepTask.Parts(replica.upkeep(), store, node, compactions),
-                settings.scrubIntervalNanos(),
-                environment.runtime());
-    }
-
-    private HealthMonitor startHealth(Core core, PeerReports peers) {
-        return HealthMonitor.start(
-                new HealthMonitor.Parts(
-                        store,
-                        peers,
-                        leaderPresence,
-                        upkeep,
-                        backups,
-                        core.setup.options().priority()),
-                core.reports,
-                core.setup.timing(),
-                environment.runtime());
     }
 
     // ---- Life cycle ----
@@ -446,7 +406,10 @@ public final class Member implements AutoCloseable {
                         environment.adminToken());
         return new JoinRequests(
                 environment.cluster(),
-                new JoinRequests.Services(store, membership.admin(), autopilot, scheduler),
+                store,
+                membership.admin(),
+                autopilot,
+                scheduler,
                 policy,
                 new JoinAudit(environment.audit(), scheduler),
                 growth);
@@ -461,61 +424,16 @@ public final class Member implements AutoCloseable {
                 .applyToEither(quota.failure(), cause -> cause);
     }
 
-    /// Shuts down gracefully, in this order:
-    ///
-    /// 1. It transfers leadership, while requests are still forwarded to the next leader.
-    /// 2. It ends its streams, so that clients move to other members and the ports can drain.
-    /// 3. The ports close, while the node can still complete the requests in flight.
-    /// 4. If it still leads, it uploads the last changes to the backup.
-    /// 5. The node stops, and then its runtime and whatever else it ran on.
+    /// Runs a [GracefulShutdown].
     ///
     /// @param transfersLeadership false when the whole cluster shuts down
     public void shutDown(boolean transfersLeadership, ShutdownSteps shell) {
-        var transfer = transfersLeadership ? transferLeadership() : completedFuture(true);
-        shell.await(transfer, () -> drainAndStop(shell));
-    }
-
-    private void drainAndStop(ShutdownSteps shell) {
-        endStreams();
-        Runnable stop =
-                () -> {
-                    try {
-                        close();
-                    } finally {
-                        shell.releaseResources();
-                    }
-                };
-        var backup = backups;
-        shell.closePorts(backup == null ? stop : () -> shell.await(backup.flush(), stop));
-    }
-
-    /// Transfers leadership, so that the cluster need not wait for an election timeout. Completes
-    /// when the transfer has succeeded, failed or timed out, or at once if there is nothing to do.
-    private CompletableFuture<?> transferLeadership() {
-        var state = node.state();
-        var isNeeded =
-                state.role() instanceof Role.Leader && state.membership().voters().size() > 1;
-        if (settings.transferNanos() == 0 || !isNeeded || node.termination().isDone()) {
-            return completedFuture(true);
-        }
-        var successor = autopilot.successor();
-        var transfer =
-                successor == null
-                        ? node.membership().transferLeadershipIfLeader()
-                        : node.membership().transferLeadership(successor);
-        var problem =
-                transfer.handle((_, failure) ->
-                        Optional.ofNullable(failure)
-                                .map(cause -> "failed: " + FailureCauses.of(cause).getMessage()));
-        var timeout = Optional.of("did not complete in time");
-        return scheduler
-                .completeOnTimeout(problem, timeout, settings.transferNanos())
-                .thenAccept(
-                        found -> found.ifPresent(why -> LOG.info("leadership transfer {}", why)));
+        new GracefulShutdown(this, autopilot, shell)
+                .start(transfersLeadership ? settings.transferNanos() : 0);
     }
 
     /// Reports the member as not ready, and ends its watches and its waits for locks.
-    private void endStreams() {
+    void endStreams() {
         readiness.end();
         leaderPresence.markStopping();
         watches.close();
@@ -636,21 +554,5 @@ public final class Member implements AutoCloseable {
     /// Null if no backup is configured.
     public @Nullable ContinuousBackup backups() {
         return backups;
-    }
-
-    /// The steps of [Member#shutDown] that belong to the owner of the member's ports and threads.
-    ///
-    /// A step that waits calls `next` when it is done: the server blocks the thread that shuts it
-    /// down, and the simulator schedules an event.
-    public interface ShutdownSteps {
-        /// Waits for a step that has a timeout and never completes exceptionally.
-        void await(CompletableFuture<?> step, Runnable next);
-
-        /// Stops accepting calls, waits briefly for those in flight, and closes the client
-        /// connections.
-        void closePorts(Runnable next);
-
-        /// Closes what the stopped member ran on: its runtime, its peer connections and its disks.
-        void releaseResources();
     }
 }

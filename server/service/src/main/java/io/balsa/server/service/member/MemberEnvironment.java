@@ -18,20 +18,18 @@ import java.util.function.Predicate;
 /// What the services of a member run on, apart from its Raft node. The simulator replaces it.
 ///
 /// @param cluster the cluster id
+/// @param backups the destination of the continuous backup; null if there is none
 /// @param adminToken whether a token is the admin token; null if there is none
 public record MemberEnvironment(
         long cluster,
         ServiceRuntime runtime,
-        Disks disks,
+        DiskProbe.Target probeFile,
+        @Nullable Archive backups,
         @Nullable Predicate<String> adminToken,
         Tuning tuning,
         AuditSink audit,
         RequestListener listener,
         WriteTracer tracer) {
-    /// The files of a member, other than its log and its snapshots.
-    ///
-    /// @param backups the destination of the continuous backup; null if there is none
-    public record Disks(DiskProbe.Target probe, @Nullable Archive backups) {}
 
     /// Limits that are not configurable. The simulator lowers them, so that a short run reaches
     /// them.

@@ -70,10 +70,6 @@ public final class UpkeepTask implements AutoCloseable {
     private long lastBytes;
     private long syncAt;
 
-    /// What the task needs of its member.
-    public record Parts(
-            Upkeep files, ReplicatedStore store, Node<?> node, CompactionLog compactions) {}
-
     /// How far the scrub and the repairs have come.
     ///
     /// @param scrubPasses the completed passes over all files
@@ -81,29 +77,29 @@ public final class UpkeepTask implements AutoCloseable {
     /// @param repairedFiles the damaged files that were replaced
     public record Progress(long scrubPasses, double scrubbedShare, long repairedFiles) {}
 
-    private UpkeepTask(Parts parts, long scrubIntervalNanos, ServiceRuntime runtime) {
-        this.files = parts.files;
-        this.store = parts.store;
-        this.clock = runtime.scheduler();
-        this.syncAt = clock.nanoTime();
-        this.space = new DiskSpace(files);
-        this.cleaning =
-                new CleaningSchedule(files, space, parts.node.trigger(), parts.compactions, syncAt);
-        this.trimming = new LogTrimming(space, parts.node.trigger());
-        this.scrubbing = new ScrubSchedule(files, scrubIntervalNanos, syncAt);
-        this.lostKeys = new LostKeys(files, store, syncAt);
-        this.lane = runtime.lane("upkeep", this::run);
-        this.repair = new Repair(files, store, parts.node, lane::wake, syncAt);
-    }
-
     /// Starts the task, which runs until it is closed.
     ///
     /// @param scrubIntervalNanos between the starts of two scrubs; `Long.MAX_VALUE` for none
-    public static UpkeepTask start(Parts parts, long scrubIntervalNanos, ServiceRuntime runtime) {
-        var task = new UpkeepTask(parts, scrubIntervalNanos, runtime);
-        parts.files.timeSyncsWith(runtime.scheduler()::nanoTime);
-        task.lane.wake();
-        return task;
+    public UpkeepTask(
+            Upkeep files,
+            ReplicatedStore store,
+            Node<?> node,
+            CompactionLog compactions,
+            long scrubIntervalNanos,
+            ServiceRuntime runtime) {
+        this.files = files;
+        this.store = store;
+        this.clock = runtime.scheduler();
+        this.syncAt = clock.nanoTime();
+        this.space = new DiskSpace(files);
+        this.cleaning = new CleaningSchedule(files, space, node.trigger(), compactions, syncAt);
+        this.trimming = new LogTrimming(space, node.trigger());
+        this.scrubbing = new ScrubSchedule(files, scrubIntervalNanos, syncAt);
+        this.lostKeys = new LostKeys(files, store, syncAt);
+        this.lane = runtime.lane("upkeep", this::run);
+        this.repair = new Repair(files, store, node, lane::wake, syncAt);
+        files.timeSyncsWith(clock::nanoTime);
+        lane.wake();
     }
 
     /// Completes once [#space] has been measured after this call. Thread-safe.
