@@ -19,6 +19,7 @@ import io.balsa.raft.node.hosting.MemberLogger;
 import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.machine.Machine.StorageFault;
 import io.balsa.raft.node.machine.Machine.UnavailableException;
+import io.balsa.raft.node.runtime.Backoff;
 import io.balsa.raft.node.runtime.Callbacks;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
@@ -100,8 +101,8 @@ public final class Applier<R> {
     /// The pause before a command is applied again whose state was unavailable.
     private static final long RETRY_NANOS = 100_000_000;
 
-    /// Each further storage fault doubles that pause, up to this.
-    private static final long RETRY_NANOS_MAX = 10_000_000_000L;
+    /// Each further storage fault doubles that pause.
+    private static final Backoff REBUILDS = new Backoff(RETRY_NANOS, 10_000_000_000L);
 
     /// Work for the apply lane.
     sealed interface Work<R> {
@@ -534,8 +535,8 @@ public final class Applier<R> {
         if (isDamaged && isPaused) {
             return;
         }
-        faults = faults > 0 && runtime.now() - retryAt < 6 * RETRY_NANOS_MAX ? faults + 1 : 1;
-        var nanos = Math.min(RETRY_NANOS_MAX, RETRY_NANOS << Math.min(faults - 1, Byte.SIZE));
+        faults = faults > 0 && runtime.now() - retryAt < 6 * REBUILDS.maxNanos() ? faults + 1 : 1;
+        var nanos = REBUILDS.nanos(faults - 1);
         log.error(
                 "{}. Rebuilding the state in {} ms, from {}",
                 fault.getMessage(),

@@ -1,8 +1,8 @@
 package io.balsa.raft.transport.socket;
 
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.runtime.Backoff;
 import io.balsa.raft.transport.TransportOptions.TransportLimits;
-import io.balsa.raft.transport.TransportOptions.TransportTiming;
 import io.balsa.raft.transport.message.MessageEncoder;
 import io.balsa.raft.transport.message.OutboundMessage;
 import io.balsa.raft.transport.protocol.Disconnect;
@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.random.RandomGenerator;
 
 /// Sends one kind of traffic to one member, and reconnects as often as necessary. Any thread may
 /// send. Everything else runs on the event loop.
@@ -34,7 +33,9 @@ final class TrafficSender implements OutboundConnection.Owner {
     private final Counters.Peer counters;
     private final EventLoop loop;
     private final SendQueue queue;
-    private final RedialBackoff backoff;
+    private final SplittableRandom jitter = new SplittableRandom();
+    private final Backoff backoff;
+    private int redials;
 
     /// True from the request for a flush until it starts writing. It stays true while the
     /// connection is not writable, to avoid useless wake-ups of the event loop.
@@ -62,7 +63,8 @@ final class TrafficSender implements OutboundConnection.Owner {
         this.counters = context.counters().of(member);
         this.loop = context.loop();
         this.queue = new SendQueue(context.limits());
-        this.backoff = new RedialBackoff(context.timing(), new SplittableRandom());
+        this.backoff =
+                new Backoff(context.timing().backoffMinNanos(), context.timing().backoffMaxNanos());
     }
 
     /// Queues `message`, or drops it. Can be called on any thread, and never blocks.
@@ -166,16 +168,16 @@ final class TrafficSender implements OutboundConnection.Owner {
         isOpen = false;
         context.counters().connectionsLost.increment();
         if (System.nanoTime() - openedAt > context.timing().backoffMaxNanos()) {
-            backoff.reset();
+            redials = 0;
             onBroken(disconnect, 0);
         } else {
-            onBroken(disconnect, backoff.next());
+            onBroken(disconnect, backoff.nanos(redials++, jitter));
         }
     }
 
     private void onConnectFailed(Disconnect disconnect) {
         if (!isClosed) {
-            onBroken(disconnect, dialer.hasUntried() ? 0 : backoff.next());
+            onBroken(disconnect, dialer.hasUntried() ? 0 : backoff.nanos(redials++, jitter));
             reachability.onConnectFailed();
         }
     }
@@ -268,31 +270,6 @@ final class TrafficSender implements OutboundConnection.Owner {
             bytes = 0;
             overflowed = false;
             return dropped;
-        }
-    }
-
-    /// Exponential reconnection backoff, capped, with jitter so that members do not reconnect in
-    /// waves.
-    static final class RedialBackoff {
-        private final TransportTiming timing;
-        private final RandomGenerator random;
-        private long nextNanos;
-
-        RedialBackoff(TransportTiming timing, RandomGenerator random) {
-            this.timing = timing;
-            this.random = random;
-            reset();
-        }
-
-        /// The next delay in nanoseconds: between half and all of the current backoff.
-        long next() {
-            var due = nextNanos;
-            nextNanos = Math.min(timing.backoffMaxNanos(), due * 2);
-            return due / 2 + random.nextLong(due / 2 + 1);
-        }
-
-        void reset() {
-            nextNanos = timing.backoffMinNanos();
         }
     }
 }

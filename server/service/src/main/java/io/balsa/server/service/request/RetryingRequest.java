@@ -3,6 +3,7 @@ package io.balsa.server.service.request;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.node.runtime.Backoff;
 import io.balsa.server.service.request.RequestFailure.Outcome;
 import io.balsa.wire.v1.Reason;
 
@@ -19,9 +20,7 @@ import java.util.function.UnaryOperator;
 /// @param <A> the response to the client
 public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     /// Long enough not to overload the member when many requests wait. A new leader ends the delay.
-    private static final long FIRST_DELAY_NANOS = 5_000_000;
-
-    private static final long DELAY_NANOS_MAX = 200_000_000;
+    private static final Backoff BACKOFF = new Backoff(5_000_000, 200_000_000);
 
     /// Membership changes are rare, so they need no backoff.
     private static final long CHANGE_DELAY_NANOS = 20_000_000;
@@ -40,7 +39,7 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     private final UnaryOperator<RequestFailure> explanation;
 
     // Guarded by this, so that no attempt starts after the client was told that none is in flight.
-    private long delay;
+    private int pauses;
     private boolean isFinished;
     private boolean mayHaveBeenApplied;
     private @Nullable RequestFailure lastFailure;
@@ -83,7 +82,6 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
         this.delivery = delivery;
         this.kind = kind;
         this.explanation = explanation;
-        this.delay = kind.isChange() ? CHANGE_DELAY_NANOS : FIRST_DELAY_NANOS;
     }
 
     public CompletableFuture<A> start() {
@@ -97,7 +95,7 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     @Override
     public void retryNow() {
         synchronized (this) {
-            delay = FIRST_DELAY_NANOS;
+            pauses = 0;
         }
         retry();
     }
@@ -195,11 +193,7 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     }
 
     private synchronized long nextDelay() {
-        var next = delay;
-        if (!kind.isChange()) {
-            delay = Math.min(2 * delay, DELAY_NANOS_MAX);
-        }
-        return next;
+        return kind.isChange() ? CHANGE_DELAY_NANOS : BACKOFF.nanos(pauses++);
     }
 
     private boolean isRetryable(RequestFailure failure) {

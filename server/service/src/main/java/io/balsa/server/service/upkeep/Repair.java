@@ -12,6 +12,7 @@ import io.balsa.kv.store.files.Upkeep.Statistics;
 import io.balsa.kv.store.model.ValueAddress.Range;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.node.Node;
+import io.balsa.raft.node.runtime.Backoff;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;
@@ -35,8 +36,8 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Repair implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(Repair.class);
 
-    private static final long BACKOFF_MIN_NANOS = MILLISECONDS.toNanos(250);
-    private static final long BACKOFF_MAX_NANOS = SECONDS.toNanos(10);
+    private static final Backoff BACKOFF =
+            new Backoff(MILLISECONDS.toNanos(250), SECONDS.toNanos(10));
     private static final int ROUNDS_UNTIL_LOST = 3;
     private static final int STEPS_PER_FILE = 4;
 
@@ -53,7 +54,7 @@ final class Repair implements Closeable {
 
     private @Nullable Rebuild rebuild;
     private long roundAt;
-    private long backoffNanos = BACKOFF_MIN_NANOS;
+    private int pauses;
     private String logged = "";
     private final AtomicLong replacedFiles = new AtomicLong();
 
@@ -69,7 +70,7 @@ final class Repair implements Closeable {
     /// Returns whether there is more to do.
     boolean advance(Statistics statistics, long now) {
         if (statistics.damaged().isEmpty() && rebuild == null && !store.isWaitingForValue()) {
-            backoffNanos = BACKOFF_MIN_NANOS;
+            pauses = 0;
             untried.clear();
             lostRounds.clear();
             return false;
@@ -84,11 +85,10 @@ final class Repair implements Closeable {
             step();
         }
         if (rebuild == null && untried.isEmpty()) {
-            if (store.isWaitingForValue() && backoffNanos > 2 * BACKOFF_MIN_NANOS) {
+            if (store.isWaitingForValue() && pauses > 1) {
                 skipCommand();
             }
-            roundAt = now + backoffNanos;
-            backoffNanos = Math.min(2 * backoffNanos, BACKOFF_MAX_NANOS);
+            roundAt = now + BACKOFF.nanos(pauses++);
         }
         return true;
     }
@@ -133,7 +133,7 @@ final class Repair implements Closeable {
         }
         if (unreadable.isEmpty()) {
             replacedFiles.incrementAndGet();
-            backoffNanos = BACKOFF_MIN_NANOS;
+            pauses = 0;
             LOG.info("repaired the revision file {}", file);
         } else if (outcome.isCleanedElsewhere()
                 || unreadable.stream().allMatch(files.lost()::covers)) {
@@ -156,7 +156,7 @@ final class Repair implements Closeable {
     private void declareLost(String file, List<Range> ranges) {
         warnOnce("%s is damaged, and no member has %s".formatted(file, brief(ranges)));
         if (!store.isWaitingForValue()) {
-            backoffNanos = BACKOFF_MIN_NANOS;
+            pauses = 0;
             var _ =
                     store.executeAsCluster(new DeclareLost(first(ranges, DeclareLost.RANGES_MAX)))
                             .thenCompose(_ -> node.trigger().snapshot());

@@ -16,6 +16,7 @@ import io.balsa.raft.model.DiskState;
 import io.balsa.raft.node.Node;
 import io.balsa.raft.node.NodeTrigger;
 import io.balsa.raft.node.metrics.Histogram;
+import io.balsa.raft.node.runtime.Backoff;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.server.service.compaction.CompactionLog;
 import io.balsa.server.service.runtime.Scheduler;
@@ -41,8 +42,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class UpkeepTask implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(UpkeepTask.class);
 
-    private static final long BUSY_PAUSE_NANOS = MILLISECONDS.toNanos(50);
-    private static final long IDLE_PAUSE_NANOS = SECONDS.toNanos(1);
+    private static final Backoff PAUSE = new Backoff(MILLISECONDS.toNanos(50), SECONDS.toNanos(1));
     private static final long FAILURE_PAUSE_NANOS = SECONDS.toNanos(5);
 
     /// A disk that hangs must not prevent a shutdown.
@@ -66,7 +66,7 @@ public final class UpkeepTask implements AutoCloseable {
     private volatile CompletableFuture<Void> nextMeasurement = new CompletableFuture<>();
 
     // Confined to the lane.
-    private long pauseNanos = BUSY_PAUSE_NANOS;
+    private int idleRuns;
     private long lastBytes;
     private long syncAt;
 
@@ -126,8 +126,8 @@ public final class UpkeepTask implements AutoCloseable {
             scrubbing.advance(statistics, now);
             lostKeys.advance(now);
             lastBytes = statistics.bytes();
-            pauseNanos = isBusy ? BUSY_PAUSE_NANOS : Math.min(2 * pauseNanos, IDLE_PAUSE_NANOS);
-            lane.wakeAt(clock.nanoTime() + pauseNanos);
+            idleRuns = isBusy ? 0 : idleRuns + 1;
+            lane.wakeAt(clock.nanoTime() + PAUSE.nanos(idleRuns));
         } catch (RuntimeException | Error bug) {
             failure.complete(bug);
         }
