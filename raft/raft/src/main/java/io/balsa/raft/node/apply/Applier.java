@@ -92,56 +92,17 @@ public final class Applier<R> {
     /// Callbacks can keep adding work, and the lane may share its thread with others.
     private static final int ITEMS_PER_RUN_MAX = 1_024;
 
-    /// A run gives its thread to other groups after this time.
-    private static final long SLICE_NANOS = 10_000_000;
-
-    /// While entries are fast, the clock is read only once in this many.
-    private static final int ENTRIES_PER_SLICE_CHECK = 16;
-
     /// The pause before a command is applied again whose state was unavailable.
     private static final long RETRY_NANOS = 100_000_000;
 
     /// Each further storage fault doubles that pause.
     private static final Backoff REBUILDS = new Backoff(RETRY_NANOS, 10_000_000_000L);
 
-    /// Work for the apply lane.
-    sealed interface Work<R> {
-        /// The entries from `first` on are these callers' commands.
-        record Expect<R>(EntryId first, List<Command<R>> callers) implements Work<R> {}
-
-        /// The leader of `term` may have appended these callers' commands, after `afterIndex`.
-        record Resolve<R>(long term, long afterIndex, List<Command<R>> callers)
-                implements Work<R> {}
-
-        /// Apply entries up to `index`. If `entries` is null, read them from disk.
-        record Apply<R>(long index, @Nullable List<Entry> entries) implements Work<R> {}
-
-        /// Apply entries up to `index`, once the read lane has the next ones.
-        record Fetch<R>(long index, CompletableFuture<List<Entry>> entries) implements Work<R> {}
-
-        /// Open a state machine that has no snapshot to restore.
-        record Open<R>() implements Work<R> {}
-
-        /// Rebuild the state, because damage was found.
-        record Rebuild<R>(StorageFault fault) implements Work<R> {}
-
-        /// Restore the latest snapshot, which covers at least `metadata`.
-        record Restore<R>(SnapshotMetadata metadata) implements Work<R> {}
-
-        /// Check whether a snapshot is due.
-        record CheckSnapshot<R>() implements Work<R> {}
-
-        /// No entries will follow `index`, because this member was removed from its group.
-        record End<R>(long index) implements Work<R> {}
-
-        /// Run these reads when `index` is applied.
-        record Read<R>(long index, List<PendingRequest.Read<?>> queries) implements Work<R> {}
-    }
-
     private final Queue<Work<R>> queue = new ConcurrentLinkedQueue<>();
     private final DirectReads direct = new DirectReads(this::isIdle, this::enqueueReads);
     private final Lane lane;
     private final NodeRuntime runtime;
+    private final TimeSlice slice;
     private final Machine<R> machine;
     private final MemberLogger log;
     private final Executor logReader;
@@ -188,15 +149,6 @@ public final class Applier<R> {
 
     private long listenerWakeAt = Long.MAX_VALUE;
 
-    private long sliceEnd;
-    private long checkedAt;
-    private int entriesPerCheck = 1;
-    private int uncheckedEntries;
-
-    /// The time that reads have taken in this run. They have a slice of their own, so that slow
-    /// commands do not starve them.
-    private long readNanos;
-
     /// Set at shutdown; true once the grace period has expired and remaining work must be
     /// abandoned.
     private volatile @Nullable BooleanSupplier isLate;
@@ -213,6 +165,7 @@ public final class Applier<R> {
             Executor logReader,
             Consumer<Throwable> onFailure) {
         runtime = setup.environment().runtime();
+        slice = new TimeSlice(runtime);
         lane = runtime.lane("apply", () -> direct.runExclusively(this::runAndNotify));
         machine = Machine.of(setup.machine());
         log = setup.environment().logger(LOG);
@@ -435,9 +388,7 @@ public final class Applier<R> {
     /// One run of the lane.
     public void run() {
         thread = Thread.currentThread();
-        checkedAt = runtime.now();
-        sliceEnd = checkedAt + SLICE_NANOS;
-        readNanos = 0;
+        slice.begin();
         try {
             if (isPaused && !isClosed) {
                 retryIfDue();
@@ -450,7 +401,7 @@ public final class Applier<R> {
                 var mustYield =
                         done == ITEMS_PER_RUN_MAX
                                 || (done > 0 && rest instanceof Work.Apply)
-                                || readNanos >= SLICE_NANOS;
+                                || slice.isOverForReads();
                 if (mustYield && isLate == null) {
                     lane.wake();
                     return;
@@ -638,23 +589,11 @@ public final class Applier<R> {
                 }
             }
             apply(entry);
-            if (!state.isInBatch() && isSliceOver()) {
+            if (!state.isInBatch() && slice.isOverAfterEntry()) {
                 interrupted = new Work.Apply<>(index, entries);
                 return;
             }
         }
-    }
-
-    private boolean isSliceOver() {
-        if (++uncheckedEntries < entriesPerCheck) {
-            return false;
-        }
-        var now = runtime.now();
-        var isFast = now - checkedAt < SLICE_NANOS / ENTRIES_PER_SLICE_CHECK;
-        entriesPerCheck = isFast ? Math.min(2 * entriesPerCheck, ENTRIES_PER_SLICE_CHECK) : 1;
-        uncheckedEntries = 0;
-        checkedAt = now;
-        return now >= sliceEnd;
     }
 
     /// Earlier entries may have been replaced by a snapshot.
@@ -759,9 +698,9 @@ public final class Applier<R> {
 
     /// The reads that do not fit into the slice are queued again.
     private void runReads(List<PendingRequest.Read<?>> queries) {
-        var begun = runtime.now() - readNanos;
+        slice.beginReads();
         for (var next = 0; next < queries.size(); next++) {
-            if ((readNanos >= SLICE_NANOS && isLate == null) || isDamaged) {
+            if ((slice.isOverForReads() && isLate == null) || isDamaged) {
                 queue.add(new Work.Read<>(0, queries.subList(next, queries.size())));
                 return;
             }
@@ -769,7 +708,7 @@ public final class Applier<R> {
             if (thrown != null && machine.isStorageFault(thrown)) {
                 onFault(new StorageFault("a query threw " + thrown, thrown));
             }
-            readNanos = runtime.now() - begun;
+            slice.onRead();
         }
     }
 

@@ -96,7 +96,7 @@ public final class ApplyMonitor {
     private void warn(long now) {
         var thread = applier.thread();
         if (thread == null
-                || work instanceof Applier.Work.Restore // A restore may take arbitrarily long.
+                || work instanceof Work.Restore // A restore may take arbitrarily long.
                 || !isStalled
                 || now < silentUntil) {
             return;
