@@ -56,7 +56,7 @@ public final class WatchMultiplexer {
     private final ConnectionMonitor monitor;
     private final AtomicLong backlogBytes = new AtomicLong();
     private final Set<Watch> watches = new LinkedHashSet<>();
-    private @Nullable WatchStream stream;
+    private @Nullable WatchConnection stream;
     private boolean isBackingOff;
     private int failureCount;
 
@@ -147,7 +147,7 @@ public final class WatchMultiplexer {
             return;
         }
         try {
-            stream = new WatchStream(this, callContext.connections().to(endpoint), endpoint);
+            stream = new WatchConnection(this, callContext.connections().to(endpoint), endpoint);
         } catch (CallFailure closed) {
             endAll();
             return;

@@ -3,7 +3,7 @@ package io.balsa.junit;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.KeyRange;
-import io.balsa.junit.RunningMember.Leadership;
+import io.balsa.junit.StartedMember.Leadership;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;

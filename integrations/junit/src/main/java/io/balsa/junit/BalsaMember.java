@@ -1,7 +1,7 @@
 package io.balsa.junit;
 
 import io.balsa.junit.ClientProxy.Mode;
-import io.balsa.junit.RunningMember.Leadership;
+import io.balsa.junit.StartedMember.Leadership;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ public final class BalsaMember {
     private Set<Integer> partitioned = Set.of();
     private boolean isPaused;
     private boolean hasStarted;
-    private @Nullable RunningMember server;
+    private @Nullable StartedMember server;
 
     /// @param ports the peer ports of all members, in id order
     BalsaMember(int id, List<Integer> ports) throws IOException {
@@ -66,7 +66,7 @@ public final class BalsaMember {
             settings.put("cluster.peers", others());
         }
         settings.put("cluster.bootstrap", Boolean.toString(id == 1 && !hasStarted));
-        var started = RunningMember.start(settings);
+        var started = StartedMember.start(settings);
         server = started;
         applyPartition();
         hasStarted = true;

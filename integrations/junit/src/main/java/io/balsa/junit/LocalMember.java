@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /// A member in this JVM. No other class refers to the server, which an older JVM cannot load.
-record LocalMember(Server server) implements RunningMember {
-    static RunningMember start(Map<String, String> settings) {
+record LocalMember(Server server) implements StartedMember {
+    static StartedMember start(Map<String, String> settings) {
         try {
             return new LocalMember(Server.start(ConfigReader.withoutFile(settings)));
         } catch (ConfigException | StartException failure) {

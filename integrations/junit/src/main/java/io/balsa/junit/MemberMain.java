@@ -15,7 +15,7 @@ final class MemberMain {
     /// Distinguishes responses from the log, which shares the output with them.
     static final String RESPONSE = "balsa-junit-response:";
 
-    /// The methods of [RunningMember]. Arguments follow the name, separated by spaces.
+    /// The methods of [StartedMember]. Arguments follow the name, separated by spaces.
     enum Command {
         CLIENT_PORT,
         LEADERSHIP,
@@ -44,7 +44,7 @@ final class MemberMain {
         System.exit(0);
     }
 
-    private static String execute(RunningMember member, String[] words) {
+    private static String execute(StartedMember member, String[] words) {
         return switch (Command.valueOf(words[0])) {
             case CLIENT_PORT -> Integer.toString(member.clientPort());
             case LEADERSHIP -> member.leadership().name();

@@ -21,7 +21,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 
 /// A member in a process of its own, which runs [MemberMain] on the class path of the tests. Its
 /// log appears on this JVM's standard error.
-final class ProcessMember implements RunningMember {
+final class ProcessMember implements StartedMember {
     /// A short test ends before the optimizing JIT compiler would pay off.
     private static final List<String> JVM_OPTIONS =
             List.of(

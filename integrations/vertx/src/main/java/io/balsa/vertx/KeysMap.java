@@ -75,7 +75,7 @@ record KeysMap<K, V>(AsyncKeys keys, AsyncLeases leases, Bytes prefix) {
     /// time, measured from the write. If the process dies first, the entry expires with the lease.
     private void revokeAfter(long millis, long lease) {
         CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS)
-                .execute(() -> Results.ignore(leases.revoke(lease)));
+                .execute(() -> VertxResults.ignore(leases.revoke(lease)));
     }
 
     /// Removes an entry if the condition holds, and returns whether it did.

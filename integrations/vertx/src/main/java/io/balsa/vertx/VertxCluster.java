@@ -92,7 +92,7 @@ public final class VertxCluster implements ClusterManager {
 
     private static <T extends @Nullable Object> void forward(
             CompletableFuture<T> outcome, Completable<? super T> promise) {
-        Results.ignore(outcome.whenComplete(promise::complete));
+        VertxResults.ignore(outcome.whenComplete(promise::complete));
     }
 
     private <T extends @Nullable Object> void blocking(Callable<T> work, Completable<T> promise) {
@@ -121,7 +121,7 @@ public final class VertxCluster implements ClusterManager {
                             names, recipes.cache(names.subscriptions()), registrationListener),
                     vertx().setPeriodic(ttl.toMillis() / 3, timer -> keys.repair()));
         } catch (RuntimeException failure) {
-            Results.ignore(keys.close());
+            VertxResults.ignore(keys.close());
             throw failure;
         }
     }
@@ -230,7 +230,7 @@ public final class VertxCluster implements ClusterManager {
                         .put(key, Subscriptions.encode(wanted))
                         .whenComplete((done, failure) -> {
                             if (failure != null) { // Or a repair would write it after all.
-                                Results.ignore(now.keys.remove(key));
+                                VertxResults.ignore(now.keys.remove(key));
                             }
                         }),
                 promise);
@@ -293,7 +293,7 @@ public final class VertxCluster implements ClusterManager {
 
     private void release(HeldLock held) {
         if (locks.remove(held)) {
-            Results.ignore(held.release());
+            VertxResults.ignore(held.release());
         }
     }
 }

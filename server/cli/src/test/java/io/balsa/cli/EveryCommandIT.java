@@ -8,7 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigReader;
@@ -201,7 +201,7 @@ class EveryCommandIT {
                         "127.0.0.1:0");
         Server.start(ConfigReader.withoutFile(stopped)).close();
         var granted = CliRunner.run("lease", "grant", "1h", "-e", endpoint, "-o", "json");
-        var lease = Json.parse(granted.out()).get("lease").asText();
+        var lease = OutputJson.parse(granted.out()).get("lease").asText();
         for (var sample : SAMPLES.replace("$L", lease).lines().toList()) {
             var outcome = CliRunner.run(arguments(sample, endpoint).toArray(String[]::new));
 

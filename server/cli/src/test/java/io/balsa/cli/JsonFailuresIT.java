@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 
 import io.balsa.cli.CliRunner.Outcome;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;
@@ -69,20 +69,20 @@ class JsonFailuresIT {
         assertThat(unknown.get("may_have_happened").asBoolean()).isFalse();
 
         var missing = CliRunner.run("get", "k", "-o", "json", "-e", endpoint);
-        assertThat(Json.parse(missing.err()).get("code").asText()).isEqualTo("not_found");
-        assertThat(Json.parse(missing.out()).get("count").asInt()).isZero();
+        assertThat(OutputJson.parse(missing.err()).get("code").asText()).isEqualTo("not_found");
+        assertThat(OutputJson.parse(missing.out()).get("count").asInt()).isZero();
         assertThat(missing.exitCode()).isOne();
 
         var other =
                 CliRunner.run("put", "k", "v", "--if-version", "2", "-o", "json", "-e", endpoint);
-        assertThat(Json.parse(other.err()).get("code").asText()).isEqualTo("compare_failed");
-        assertThat(Json.parse(other.out()).get("succeeded").asBoolean()).isFalse();
+        assertThat(OutputJson.parse(other.err()).get("code").asText()).isEqualTo("compare_failed");
+        assertThat(OutputJson.parse(other.out()).get("succeeded").asBoolean()).isFalse();
     }
 
     private static JsonNode failure(Outcome outcome) throws Exception {
         assertThat(outcome.out()).isEmpty();
         assertThat(outcome.err()).hasLineCount(1);
-        var failure = Json.parse(outcome.err());
+        var failure = OutputJson.parse(outcome.err());
         assertThat(failure.get("exit_code").asInt()).isEqualTo(outcome.exitCode());
         assertThat(failure.get("message").asText()).isNotEmpty();
         return failure;

@@ -39,7 +39,7 @@ import static java.util.Objects.requireNonNullElse;
 import io.balsa.raft.transport.SharedSecret;
 import io.balsa.server.config.ServerConfig.ClientTls;
 import io.balsa.server.config.ServerConfig.Security;
-import io.balsa.server.process.AdminToken.TokenFile;
+import io.balsa.server.process.ReloadingAdminToken.TokenFile;
 import io.balsa.server.process.TlsDirectory;
 import io.balsa.server.process.TlsDirectory.Port;
 import io.balsa.server.service.auth.JwtKeys;

@@ -19,7 +19,7 @@ import io.balsa.raft.node.SnapshotOptions.SnapshotTransferLimits;
 import io.balsa.raft.transport.SharedSecret;
 import io.balsa.raft.transport.TransportOptions.TransportTiming;
 import io.balsa.server.net.limit.ClientPortLimits;
-import io.balsa.server.process.AdminToken.TokenFile;
+import io.balsa.server.process.ReloadingAdminToken.TokenFile;
 import io.balsa.server.service.auth.RootPassword;
 import io.balsa.server.service.auth.UserTokens.TokenSettings;
 import io.balsa.server.service.autopilot.Autopilot.AutopilotSettings;

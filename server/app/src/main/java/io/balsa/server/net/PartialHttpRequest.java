@@ -19,7 +19,7 @@ import io.balsa.server.service.memory.Ledger.Account;
 import io.balsa.server.service.memory.MemoryBudget;
 import io.balsa.server.service.memory.Payer;
 import io.balsa.server.service.memory.Reservation;
-import io.balsa.server.service.request.Credentials;
+import io.balsa.server.service.request.CallerCredentials;
 import io.balsa.server.service.request.RequestMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -109,7 +109,7 @@ final class PartialHttpRequest implements RequestMemory {
         }
         this.headers = headers(head);
         var session = client.tlsSession();
-        var credentials = Credentials.of(headers, session, client.address());
+        var credentials = CallerCredentials.of(headers, session, client.address());
         this.owner = client.classify(method + " " + target.path(), credentials);
         var announced = HttpUtil.getContentLength(head, (long) limits.httpBodyBytesMax());
         checkBodyBytes(announced);

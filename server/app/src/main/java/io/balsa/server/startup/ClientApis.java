@@ -40,7 +40,7 @@ import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.HttpRoutes;
-import io.balsa.server.net.http.LocalMember;
+import io.balsa.server.net.http.OwnAddresses;
 import io.balsa.server.net.http.RequestIds;
 import io.balsa.server.net.http.WebOrigins;
 import io.balsa.server.service.debug.DebugRequests;
@@ -169,7 +169,7 @@ public final class ClientApis implements AutoCloseable {
             return monitoring(metrics);
         }
         var self =
-                new LocalMember(
+                new OwnAddresses(
                         config.node().id(), config.cluster().name(), urls.peer(), urls.own());
         var routes = new HttpRoutes(metrics.http());
         var api = new HttpApi(routes, member.pipeline());
@@ -192,7 +192,7 @@ public final class ClientApis implements AutoCloseable {
         return new RequestIds(tracing == null ? hosts : tracing.traced(hosts));
     }
 
-    private void addRoutes(HttpApi api, ServerMetrics metrics, LocalMember self) {
+    private void addRoutes(HttpApi api, ServerMetrics metrics, OwnAddresses self) {
         var store = member.store();
         var requests = member.requests();
         var asJson = new OpenraftMetrics(store::state);

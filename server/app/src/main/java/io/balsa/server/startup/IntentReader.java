@@ -8,7 +8,7 @@ import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.Peer;
 import io.balsa.server.config.Settings;
-import io.balsa.server.process.AdminToken.TokenFile;
+import io.balsa.server.process.ReloadingAdminToken.TokenFile;
 import io.balsa.server.service.join.InitialCluster;
 import io.balsa.server.service.lifecycle.Intent;
 import io.balsa.server.service.lifecycle.Intent.Added;

@@ -24,11 +24,11 @@ import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.Settings;
 import io.balsa.server.net.ClientPort.Handlers;
 import io.balsa.server.net.grpc.CallErrorInterceptor;
-import io.balsa.server.process.AdminToken;
-import io.balsa.server.process.AdminToken.TokenFile;
 import io.balsa.server.process.BackupStores;
 import io.balsa.server.process.ProbeFile;
 import io.balsa.server.process.ProcessRuntime;
+import io.balsa.server.process.ReloadingAdminToken;
+import io.balsa.server.process.ReloadingAdminToken.TokenFile;
 import io.balsa.server.service.backup.archive.Archive;
 import io.balsa.server.service.debug.DebugRequests.Diagnostics;
 import io.balsa.server.service.member.Member;
@@ -196,7 +196,7 @@ public final class StartupSequence {
     private @Nullable Predicate<String> adminToken() throws StartException {
         var file = config.security().adminToken();
         try {
-            return file == null ? null : parts.add(AdminToken.open(file))::matches;
+            return file == null ? null : parts.add(ReloadingAdminToken.open(file))::matches;
         } catch (TokenFile.UnusableException unusable) {
             throw new StartException(
                     "cannot load the admin token: " + unusable.getMessage(), unusable);

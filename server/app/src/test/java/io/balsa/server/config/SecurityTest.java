@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.raft.testkit.certificate.TestAuthority;
 import io.balsa.server.TestCertificates;
-import io.balsa.server.process.AdminToken.TokenFile;
+import io.balsa.server.process.ReloadingAdminToken.TokenFile;
 import io.balsa.tls.TlsFiles;
 
 import org.junit.jupiter.api.BeforeEach;

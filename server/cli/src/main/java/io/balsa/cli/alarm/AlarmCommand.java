@@ -2,7 +2,7 @@ package io.balsa.cli.alarm;
 
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.Table;
 import io.balsa.client.admin.Alarm;
 import io.balsa.client.admin.AsyncMaintenance;
@@ -43,7 +43,7 @@ public final class AlarmCommand {
     }
 
     private static void print(List<Alarm> alarms, ClientCommandOptions options) {
-        var json = Json.object();
+        var json = OutputJson.object();
         var all = json.putArray("alarms");
         var table = new Table("member", "alarm");
         for (var alarm : alarms) {

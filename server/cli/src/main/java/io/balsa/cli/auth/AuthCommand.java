@@ -6,7 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.client.users.AsyncUsers;
 
 import picocli.CommandLine.Command;
@@ -63,7 +63,7 @@ public final class AuthCommand {
         try (var client = options.openClient()) {
             var isEnabled = client.users("reading", AsyncUsers::isEnabled);
             options.print(
-                    Json.object().put("enabled", isEnabled),
+                    OutputJson.object().put("enabled", isEnabled),
                     isEnabled ? "enabled\n" : "disabled\n");
         }
     }

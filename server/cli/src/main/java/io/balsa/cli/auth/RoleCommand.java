@@ -5,7 +5,7 @@ import static io.balsa.cli.auth.UserCommand.change;
 import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.Terminal;
 import io.balsa.client.Bytes;
 import io.balsa.client.KeyRange;
@@ -117,7 +117,7 @@ public final class RoleCommand {
     @Command(name = "get", description = "Shows the permissions of a role.")
     void get(@Parameters(paramLabel = "ROLE") String role, @Mixin ClientCommandOptions options) {
         try (var client = options.openClient()) {
-            var json = Json.object();
+            var json = OutputJson.object();
             var permissions = json.putArray("permissions");
             var text = new StringBuilder();
             for (var permission : client.users("reading", users -> users.permissionsOf(role))) {

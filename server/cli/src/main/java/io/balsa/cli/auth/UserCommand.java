@@ -2,7 +2,7 @@ package io.balsa.cli.auth;
 
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.Terminal.PasswordPrompt;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.users.AsyncUsers;
@@ -125,7 +125,7 @@ public final class UserCommand {
             String done) {
         try (var client = options.openClient()) {
             client.users("changing", request);
-            options.print(Json.object().put("message", done), done + "\n");
+            options.print(OutputJson.object().put("message", done), done + "\n");
         }
     }
 }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.balsa.cli.backup.RestoreCommand.TargetOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Table;
 import io.balsa.kv.store.KvStore;
@@ -62,7 +62,7 @@ public final class BackupCommand {
         public Integer call() {
             try {
                 var line = BackupKeyFile.writerLine(file);
-                output.print(Json.object().put("key", line), line + "\n");
+                output.print(OutputJson.object().put("key", line), line + "\n");
                 return ExitCode.OK;
             } catch (IOException failure) {
                 throw CommandLineFailure.failed(String.valueOf(failure.getMessage()), failure);
@@ -84,7 +84,7 @@ public final class BackupCommand {
                             "list",
                             spec.commandLine().getErr(),
                             (archive, _) -> archive.branches());
-            var json = Json.object();
+            var json = OutputJson.object();
             var spans = json.putArray("spans");
             var notices = json.putArray("notices");
             var table = new Table("timeline", "from", "to", "revisions");
@@ -120,7 +120,7 @@ public final class BackupCommand {
         }
 
         private static ObjectNode json(String timeline, Span span) {
-            return Json.object()
+            return OutputJson.object()
                     .put("timeline", timeline)
                     .put("first_time", span.first().time().toString())
                     .put("last_time", span.last().time().toString())
@@ -172,7 +172,7 @@ public final class BackupCommand {
                 spec.commandLine().getErr().println("warning: " + summary.doubt);
             }
             output.print(
-                    Json.object()
+                    OutputJson.object()
                             .put("revision", summary.revision)
                             .put("time", summary.time.toString())
                             .put("keys", summary.keys)

@@ -10,7 +10,7 @@ import io.balsa.cli.snapshot.SnapshotSummary.FileProgress;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.PointInTime;
 import io.balsa.cli.terminal.ProgressBar;
@@ -160,7 +160,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
     private static ObjectNode json(ClusterRestore.Result result, ServerConfig config) {
         var json =
-                Json.object()
+                OutputJson.object()
                         .put("revision", result.revision())
                         .put("time", Objects.toString(result.time(), null))
                         .put("keys", result.summary().keys())

@@ -9,7 +9,7 @@ import io.balsa.cli.member.MemberChannel;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Terminal;
 import io.balsa.client.Endpoint;
@@ -255,7 +255,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     /// The options, to be stored with the result.
     private ObjectNode plan(int connectionCount) {
-        var json = Json.object().put("operation", operation.name().toLowerCase(Locale.ROOT));
+        var json = OutputJson.object().put("operation", operation.name().toLowerCase(Locale.ROOT));
         json.put("clients", clients).put("connections", connectionCount);
         json.put("keys", keys).put("key_bytes", keyBytes);
         return operation == Operation.PUT

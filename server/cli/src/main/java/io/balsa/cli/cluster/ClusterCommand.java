@@ -1,9 +1,9 @@
 package io.balsa.cli.cluster;
 
-import io.balsa.cli.cluster.MemberIds.MemberAddressConverter;
+import io.balsa.cli.cluster.MemberNames.MemberAddressConverter;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.client.admin.MemberAddress;
 import io.balsa.client.admin.MemberStatus;
@@ -64,12 +64,12 @@ public final class ClusterCommand {
     void transfer(
             @Parameters(
                             arity = "0..1",
-                            paramLabel = MemberIds.LABEL,
+                            paramLabel = MemberNames.LABEL,
                             description = "The new leader.")
                     @Nullable String member,
             @Mixin ClientCommandOptions options) {
         try (var client = options.openClient()) {
-            var to = member == null ? 0 : MemberIds.of(client, member);
+            var to = member == null ? 0 : MemberNames.of(client, member);
             MembershipChangeChecks.transfer(
                     client, MembershipChangeChecks.poll(client, options.timeout()), to);
             var transfer =
@@ -82,7 +82,7 @@ public final class ClusterCommand {
                             ? transfer.leader().get().id()
                             : leader(MembershipChangeChecks.poll(client, options.timeout(), term));
             options.print(
-                    Json.object().put("leader", leader).put("term", term),
+                    OutputJson.object().put("leader", leader).put("term", term),
                     "member %d is the leader, term %d%n".formatted(leader, term));
         }
     }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.balsa.cli.cluster.ClusterStatus.Report;
 import io.balsa.cli.member.CommandLineClient;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.client.Endpoint;
 import io.balsa.client.admin.MemberStatus;
@@ -156,7 +156,7 @@ final class ClusterStatusWatcher {
     }
 
     private static ObjectNode json(Report report) {
-        var json = Json.object().put("endpoint", report.endpoint().toString());
+        var json = OutputJson.object().put("endpoint", report.endpoint().toString());
         json.put("unix_ms", System.currentTimeMillis());
         switch (report) {
             case Report.Known(_, var status) -> {

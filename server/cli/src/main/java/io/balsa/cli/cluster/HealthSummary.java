@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.client.Endpoint;
 import io.balsa.client.admin.ClusterHealth;
 import io.balsa.client.admin.ClusterHealth.Status;
@@ -119,7 +119,7 @@ record HealthSummary(ClusterHealth health) {
 
     ObjectNode json() {
         var json =
-                Json.object()
+                OutputJson.object()
                         .put("status", health.status().name())
                         .put("failures_tolerated", health.failuresTolerated())
                         .put("computed_by", health.computedBy())

@@ -1,10 +1,10 @@
 package io.balsa.cli.cluster;
 
-import io.balsa.cli.cluster.MemberIds.MemberAddressConverter;
+import io.balsa.cli.cluster.MemberNames.MemberAddressConverter;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.DurationConverter;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.Table;
 import io.balsa.client.admin.AsyncMaintenance;
 import io.balsa.client.admin.MemberAddress;
@@ -25,7 +25,7 @@ public final class MemberCommand {
     @Command(name = "list", description = "Lists the members with their names and URLs.")
     void list(@Mixin ClientCommandOptions options) {
         try (var client = options.openClient()) {
-            var json = Json.object();
+            var json = OutputJson.object();
             var all = json.putArray("members");
             var table = new Table("member", "name", "type", "peer URLs", "client URLs");
             for (var member : client.maintenance("reading", AsyncMaintenance::members)) {
@@ -74,11 +74,11 @@ public final class MemberCommand {
             name = "promote",
             description = "Promotes learners to voters once they have caught up.")
     void promote(
-            @Parameters(arity = "1..*", paramLabel = MemberIds.LABEL, description = "Learners.")
+            @Parameters(arity = "1..*", paramLabel = MemberNames.LABEL, description = "Learners.")
                     List<String> learners,
             @Mixin ClientCommandOptions options) {
         try (var client = options.openClient()) {
-            var ids = MemberIds.of(client, learners);
+            var ids = MemberNames.of(client, learners);
             MembershipChangeChecks.promotion(
                     client, MembershipChangeChecks.poll(client, options.timeout()), ids);
             MembershipFormatter.print(
@@ -117,7 +117,7 @@ public final class MemberCommand {
                 "A removed leader transfers leadership first. Stop the processes afterwards."
             })
     void remove(
-            @Parameters(arity = "1..*", paramLabel = MemberIds.LABEL, description = "Members.")
+            @Parameters(arity = "1..*", paramLabel = MemberNames.LABEL, description = "Members.")
                     List<String> members,
             @Option(
                             names = "--force",
@@ -128,7 +128,7 @@ public final class MemberCommand {
                     boolean isForced,
             @Mixin ClientCommandOptions options) {
         try (var client = options.openClient()) {
-            var ids = MemberIds.of(client, members);
+            var ids = MemberNames.of(client, members);
             var membership =
                     client.admin(
                             "removing",

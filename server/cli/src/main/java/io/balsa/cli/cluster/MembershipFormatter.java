@@ -3,7 +3,7 @@ package io.balsa.cli.cluster;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.balsa.cli.member.ClientCommandOptions;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.Table;
 import io.balsa.client.admin.Follower;
 import io.balsa.client.admin.Member;
@@ -90,7 +90,7 @@ final class MembershipFormatter {
     }
 
     static ObjectNode json(Membership membership) {
-        var json = Json.object();
+        var json = OutputJson.object();
         json.putObject("entry")
                 .put("term", membership.entry().term())
                 .put("index", membership.entry().index());

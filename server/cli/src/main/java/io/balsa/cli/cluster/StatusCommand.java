@@ -8,7 +8,7 @@ import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.member.FailureAdvice;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.cli.terminal.Table;
 import io.balsa.client.Endpoint;
@@ -73,7 +73,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private static ObjectNode json(ClusterStatus clusterStatus, Optional<HealthSummary> health) {
-        var json = health.map(HealthSummary::json).orElseGet(Json::object);
+        var json = health.map(HealthSummary::json).orElseGet(OutputJson::object);
         return json.set("endpoints", endpoints(clusterStatus));
     }
 
@@ -132,7 +132,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private static ArrayNode endpoints(ClusterStatus clusterStatus) {
-        var all = Json.array();
+        var all = OutputJson.array();
         for (var report : clusterStatus.reports()) {
             var member = all.addObject().put("endpoint", report.endpoint().toString());
             switch (report) {

@@ -4,7 +4,7 @@ import io.balsa.cli.GlobalOptions;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.member.ContextFile;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.client.Bytes;
 import io.balsa.client.KeyRange;
@@ -93,7 +93,7 @@ public final class CompletionCommand implements Runnable {
                 (shell == Shell.ZSH ? ZSH_FIRST : "")
                         + AutoComplete.bash(root.name(), root.commandLine())
                         + DYNAMIC;
-        output.print(Json.object().put("script", script), script);
+        output.print(OutputJson.object().put("script", script), script);
     }
 
     /// Completes what a static script cannot know: keys, settings and contexts.

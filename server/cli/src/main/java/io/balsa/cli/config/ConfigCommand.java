@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Table;
 import io.balsa.server.config.ConfigException;
@@ -98,7 +98,7 @@ public final class ConfigCommand {
         }
 
         private static ArrayNode json(List<Effective> settings) {
-            var all = Json.array();
+            var all = OutputJson.array();
             for (var setting : settings) {
                 all.addObject()
                         .put("key", setting.setting().key())
@@ -151,7 +151,7 @@ public final class ConfigCommand {
                                                 .strip())
                         .append('\n');
             }
-            output.print(Json.object().put("toml", toml.toString()), toml.toString());
+            output.print(OutputJson.object().put("toml", toml.toString()), toml.toString());
             return ExitCode.OK;
         }
     }

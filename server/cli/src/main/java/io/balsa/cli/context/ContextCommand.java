@@ -7,7 +7,7 @@ import io.balsa.cli.member.ConnectionSettings;
 import io.balsa.cli.member.ConnectionSource.ConnectionSetting;
 import io.balsa.cli.member.ContextFile;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Table;
 
@@ -98,7 +98,7 @@ public final class ContextCommand {
     }
 
     private static ObjectNode json(ContextFile file) {
-        var json = Json.object().put("file", file.path().toString());
+        var json = OutputJson.object().put("file", file.path().toString());
         var contexts = json.put("current", file.current().orElse(null)).putArray("contexts");
         for (var name : file.names()) {
             var context = file.context(name);

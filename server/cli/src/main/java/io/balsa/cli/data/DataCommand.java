@@ -8,7 +8,7 @@ import io.balsa.cli.snapshot.SnapshotSummary;
 import io.balsa.cli.snapshot.SnapshotSummary.FileProgress;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.cli.terminal.Table;
@@ -118,7 +118,7 @@ public final class DataCommand {
             @Parameters(paramLabel = "DIR", description = "The data directory.") Path directory,
             @Mixin OutputOption output) {
         try (var disks = Disks.open(directory)) {
-            var json = Json.object();
+            var json = OutputJson.object();
             var files = json.putArray("files");
             output.printText(log(disks, files));
             output.printText(snapshots(disks, files));
@@ -340,7 +340,7 @@ public final class DataCommand {
             for (var entry : log.read(next, end, BYTES_AT_ONCE)) {
                 var id = entry.id();
                 var text = text(entry);
-                var json = Json.object().put("index", id.index()).put("term", id.term());
+                var json = OutputJson.object().put("index", id.index()).put("term", id.term());
                 output.printLine(
                         json.put("entry", text), id.index() + "\t" + id.term() + "\t" + text);
                 next = id.index() + 1;

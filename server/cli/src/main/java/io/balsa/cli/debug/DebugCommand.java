@@ -17,7 +17,7 @@ import io.balsa.cli.member.MemberChannel;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.Table;
 import io.balsa.client.AdminToken;
 import io.balsa.client.ClientOptions;
@@ -212,7 +212,7 @@ public final class DebugCommand implements Callable<Integer> {
     }
 
     private int print(Path archive, List<MemberReport> reports) {
-        var json = Json.object().put("file", archive.toString());
+        var json = OutputJson.object().put("file", archive.toString());
         var members = json.putArray("members");
         for (var report : reports) {
             members.addObject()

@@ -12,7 +12,7 @@ import io.balsa.cli.demo.DemoMember.MemberProcess;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
@@ -365,7 +365,7 @@ final class Demo {
         }
 
         private static ObjectNode json(String message) {
-            return Json.object().put("message", message);
+            return OutputJson.object().put("message", message);
         }
     }
 }

@@ -3,7 +3,7 @@ package io.balsa.cli.help;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 
 import picocli.CommandLine.Command;
@@ -40,7 +40,7 @@ public final class HelpCommand implements Runnable {
     }
 
     private static ObjectNode json(CommandSpec command) {
-        var json = Json.object().put("command", command.qualifiedName());
+        var json = OutputJson.object().put("command", command.qualifiedName());
         json.put("description", String.join("\n", command.usageMessage().description()));
         var parameters = json.putArray("parameters");
         for (var parameter : command.positionalParameters()) {
@@ -53,7 +53,7 @@ public final class HelpCommand implements Runnable {
     }
 
     private static ObjectNode json(String name, ArgSpec argument) {
-        return Json.object()
+        return OutputJson.object()
                 .put("name", name)
                 .put("description", String.join(" ", argument.description()));
     }

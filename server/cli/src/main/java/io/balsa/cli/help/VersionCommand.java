@@ -2,7 +2,7 @@ package io.balsa.cli.help;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 
 import picocli.CommandLine.Command;
@@ -21,7 +21,7 @@ public final class VersionCommand implements Runnable, IVersionProvider {
 
     @Override
     public void run() {
-        var json = Json.object().put("version", version());
+        var json = OutputJson.object().put("version", version());
         output.print(json.put("java", Runtime.version().toString()), getVersion()[0] + "\n");
     }
 

@@ -5,7 +5,7 @@ import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.PointInTime;
 import io.balsa.client.Bytes;
 import io.balsa.client.KeyRange;
@@ -58,7 +58,7 @@ public final class ExportCommand implements Runnable {
                     skipped++;
                     continue;
                 }
-                var line = Json.object();
+                var line = OutputJson.object();
                 PrintableBytes.put(line, "key", keyValue.key());
                 PrintableBytes.put(line, "value", keyValue.value());
                 options.output().printLine(line, line.toString());

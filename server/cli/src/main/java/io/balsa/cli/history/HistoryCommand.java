@@ -11,7 +11,7 @@ import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.Table;
 import io.balsa.client.Consistency;
 import io.balsa.client.FailureReason;
@@ -88,7 +88,7 @@ public final class HistoryCommand implements Callable<Integer> {
     }
 
     private void print(KvResponse.History history, ClusterTimes times, Instant now) {
-        var json = Json.object().put("revision", history.origin().revision());
+        var json = OutputJson.object().put("revision", history.origin().revision());
         var changes = json.put("more", history.more()).putArray("changes");
         var table = new Table("revision", "time", "change", "key", "value");
         var lines = new StringBuilder();

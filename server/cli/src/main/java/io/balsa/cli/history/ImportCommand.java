@@ -11,7 +11,7 @@ import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.client.Bytes;
 import io.balsa.client.KeyValue;
 
@@ -78,7 +78,7 @@ public final class ImportCommand implements Callable<Integer> {
                 try {
                     var text = line.startsWith(BYTE_ORDER_MARK) ? line.substring(1) : line;
                     if (!text.isBlank()) {
-                        writer.add(write(Json.parse(text)));
+                        writer.add(write(OutputJson.parse(text)));
                     }
                 } catch (JsonProcessingException | IllegalArgumentException invalid) {
                     var why =
@@ -129,7 +129,7 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private int report(long written) {
-        var json = Json.object().put("written", written).put("unchanged", unchanged);
+        var json = OutputJson.object().put("written", written).put("unchanged", unchanged);
         var keys = json.put("conflicts", conflicts).putArray("first_conflicts");
         var text = new StringBuilder();
         for (var key : firstConflicts) {

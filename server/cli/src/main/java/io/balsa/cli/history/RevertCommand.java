@@ -11,7 +11,7 @@ import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.PointInTime;
 import io.balsa.cli.terminal.Table;
 import io.balsa.cli.terminal.Terminal;
@@ -127,7 +127,7 @@ public final class RevertCommand implements Callable<Integer> {
     }
 
     private static ObjectNode json(RevertPlan plan) {
-        var json = Json.object();
+        var json = OutputJson.object();
         var changes = json.putArray("changes");
         for (var write : plan.writes()) {
             PrintableBytes.put(

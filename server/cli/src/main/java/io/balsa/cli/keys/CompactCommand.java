@@ -2,7 +2,7 @@ package io.balsa.cli.keys;
 
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,7 +30,7 @@ public final class CompactCommand implements Runnable {
             var compacted = client.keys("compacting", keys -> keys.compact(revision));
             var latest = compacted.origin().revision();
             options.print(
-                    Json.object().put("compacted", revision).put("revision", latest),
+                    OutputJson.object().put("compacted", revision).put("revision", latest),
                     "revisions from %d to %d can be read%n".formatted(revision, latest));
         }
     }

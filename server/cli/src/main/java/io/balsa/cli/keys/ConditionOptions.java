@@ -6,7 +6,7 @@ import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.client.Bytes;
 import io.balsa.client.Condition;
 import io.balsa.client.Condition.Attribute;
@@ -107,7 +107,10 @@ final class ConditionOptions {
         try (var client = options.openClient()) {
             var result = client.keys("writing", keys -> keys.commit(transaction));
             var written = result.origin().revision();
-            var json = Json.object().put("succeeded", result.succeeded()).put("revision", written);
+            var json =
+                    OutputJson.object()
+                            .put("succeeded", result.succeeded())
+                            .put("revision", written);
             if (result.succeeded()) {
                 options.print(json, "ok, revision %d%n".formatted(written));
                 return;

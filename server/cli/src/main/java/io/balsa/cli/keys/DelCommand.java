@@ -3,7 +3,7 @@ package io.balsa.cli.keys;
 import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.client.KeyRange;
 import io.balsa.client.Operation;
 
@@ -51,7 +51,7 @@ public final class DelCommand implements Runnable {
             var deleted = client.keys("deleting", keys -> keys.delete(range));
             var count = deleted.count();
             options.print(
-                    Json.object()
+                    OutputJson.object()
                             .put("deleted", count)
                             .put("revision", deleted.origin().revision()),
                     "deleted %d %s%n".formatted(count, count == 1 ? "key" : "keys"));

@@ -4,7 +4,7 @@ import io.balsa.cli.keys.KeyValueFormatter.Part;
 import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.client.Consistency;
 import io.balsa.client.KeyRange;
 import io.balsa.client.RangeQuery;
@@ -91,7 +91,7 @@ public final class GetCommand implements Runnable {
                 page.keyValues().forEach(each -> System.out.writeBytes(each.value().toArray()));
                 System.out.flush();
             } else if (isCountOnly) {
-                var json = Json.object().put("revision", page.origin().revision());
+                var json = OutputJson.object().put("revision", page.origin().revision());
                 output.print(json.put("count", page.count()), page.count() + "\n");
             } else {
                 KeyValueFormatter.print(

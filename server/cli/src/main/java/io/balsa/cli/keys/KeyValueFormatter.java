@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.LeaseIdConverter;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Table;
 import io.balsa.cli.terminal.Terminal;
@@ -93,7 +93,7 @@ public final class KeyValueFormatter {
     }
 
     private static ObjectNode json(KvResponse.Page page, Part part) {
-        var json = Json.object();
+        var json = OutputJson.object();
         json.put("revision", page.origin().revision());
         json.put("count", page.count());
         json.put("more", page.more());

@@ -2,8 +2,8 @@ package io.balsa.cli.keys;
 
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.LeaseIdConverter;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.client.Bytes;
 import io.balsa.client.Operation;
 
@@ -75,7 +75,7 @@ public final class PutCommand implements Runnable {
                                             : keys.put(name, bytes, lease.id));
             var revision = put.origin().revision();
             options.print(
-                    Json.object().put("revision", revision),
+                    OutputJson.object().put("revision", revision),
                     "ok, revision %d%n".formatted(revision));
         }
     }

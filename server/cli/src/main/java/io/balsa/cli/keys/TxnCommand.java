@@ -4,7 +4,7 @@ import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.client.Bytes;
 import io.balsa.client.Condition;
 import io.balsa.client.KeyRange;
@@ -71,7 +71,9 @@ public final class TxnCommand implements Runnable {
             var committed = client.keys("writing", keys -> keys.commit(transaction));
             var revision = committed.origin().revision();
             options.print(
-                    Json.object().put("succeeded", committed.succeeded()).put("revision", revision),
+                    OutputJson.object()
+                            .put("succeeded", committed.succeeded())
+                            .put("revision", revision),
                     committed.succeeded() ? "ok, revision %d%n".formatted(revision) : "");
             if (!committed.succeeded()) {
                 throw CommandLineFailure.of(

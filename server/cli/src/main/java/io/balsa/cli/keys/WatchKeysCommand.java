@@ -10,7 +10,7 @@ import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.client.KeyChanges.Change;
 import io.balsa.client.KeyRange;
 import io.balsa.client.KeyValue;
@@ -123,7 +123,7 @@ public final class WatchKeysCommand implements Callable<Integer> {
     private static ObjectNode json(Change change) {
         var isPut = !change.isDeletion();
         var keyValue = change.current();
-        var json = Json.object().put("revision", keyValue.modRevision());
+        var json = OutputJson.object().put("revision", keyValue.modRevision());
         json.put("type", isPut ? "put" : "delete");
         if (isPut) {
             KeyValueFormatter.put(json, keyValue, Part.KEY_VALUE);

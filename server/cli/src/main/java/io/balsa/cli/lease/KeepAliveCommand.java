@@ -6,8 +6,8 @@ import io.balsa.cli.lease.LeaseCommand.Ttl;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.LeaseIdConverter;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.client.KeptLease;
 import io.balsa.client.LeaseState;
 import io.balsa.client.LeaseStatus;
@@ -111,7 +111,7 @@ final class KeepAliveCommand implements Callable<Integer> {
     }
 
     private ObjectNode json(LeaseState state) {
-        return Json.object()
+        return OutputJson.object()
                 .put("lease", LeaseIdConverter.text(id))
                 .put("state", state.name().toLowerCase(Locale.ROOT));
     }

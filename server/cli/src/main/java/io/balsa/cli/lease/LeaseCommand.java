@@ -4,8 +4,8 @@ import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
-import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.LeaseIdConverter;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.client.AsyncLeases;
 
 import picocli.CommandLine.Command;
@@ -51,7 +51,7 @@ public final class LeaseCommand {
             var id = LeaseIdConverter.text(lease.id());
             var millis = lease.ttl().toMillis();
             options.print(
-                    Json.object().put("lease", id).put("ttl_ms", millis),
+                    OutputJson.object().put("lease", id).put("ttl_ms", millis),
                     "lease %s granted with TTL(%s)%n".formatted(id, Ttl.text(millis)));
         }
     }
@@ -71,7 +71,7 @@ public final class LeaseCommand {
         try (var client = options.openClient()) {
             client.leases("revoking", leases -> leases.revoke(lease.id).thenApply(_ -> true));
             options.print(
-                    Json.object().put("lease", lease.text()),
+                    OutputJson.object().put("lease", lease.text()),
                     "lease %s revoked%n".formatted(lease.text()));
         }
     }
@@ -95,7 +95,7 @@ public final class LeaseCommand {
             var ttl = status.ttl().toMillis();
             var remaining = status.remaining().toMillis();
             var json =
-                    Json.object()
+                    OutputJson.object()
                             .put("lease", lease.text())
                             .put("ttl_ms", ttl)
                             .put("remaining_ms", remaining);

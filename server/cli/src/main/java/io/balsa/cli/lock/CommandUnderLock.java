@@ -9,7 +9,7 @@ import io.balsa.cli.lock.LockCommand.LockOptions;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.client.recipes.HeldLock;
 
@@ -63,7 +63,7 @@ final class CommandUnderLock {
             return holding.run(command, variables(lock));
         }
         var token = lock.fencingToken();
-        var json = Json.object().put("name", name).put("key", lock.key().text());
+        var json = OutputJson.object().put("name", name).put("key", lock.key().text());
         options.client()
                 .output()
                 .printLine(

@@ -5,7 +5,7 @@ import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.lock.LockCommand.LockOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +67,7 @@ public final class ElectCommand implements Callable<Integer> {
                             .leader()
                             .orElseThrow(() ->
                                     CommandLineFailure.notFound("no leader in election " + name));
-            var json = Json.object().put("name", name);
+            var json = OutputJson.object().put("name", name);
             PrintableBytes.put(json, "key", leader.key());
             PrintableBytes.put(json, "value", leader.value());
             options.client()

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 
 import io.balsa.cli.member.ConnectionSource.ConnectionSetting;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +51,7 @@ public final class ContextFile {
         var path = path(environment).toAbsolutePath();
         var selected = environment.getOrDefault("BALSA_CONTEXT", "");
         if (!Files.exists(path)) {
-            return new ContextFile(path, Json.object(), selected);
+            return new ContextFile(path, OutputJson.object(), selected);
         }
         try {
             var content = (ObjectNode) new TomlMapper().readTree(Files.readString(path));

@@ -7,7 +7,7 @@ import io.balsa.cli.member.ConnectionSource.ConnectionSetting;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 
 import org.jspecify.annotations.Nullable;
@@ -128,7 +128,9 @@ public final class MigrateCommand implements Callable<Integer> {
                             etcd,
                             balsa,
                             pause,
-                            line -> output.printLine(Json.object().put("message", line), line))
+                            line ->
+                                    output.printLine(
+                                            OutputJson.object().put("message", line), line))
                     .run(temporary, isSwitch);
         }
         return ExitCode.OK;

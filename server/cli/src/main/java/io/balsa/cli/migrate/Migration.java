@@ -57,7 +57,7 @@ final class Migration {
     private final EtcdConnection etcd;
     private final EtcdConnection balsa;
     private final CopiedLeases leases;
-    private final RevisionWriter writer;
+    private final ReplayWriter writer;
     private final Duration pause;
     private final Consumer<String> report;
     private long reportedAt = System.nanoTime();
@@ -70,7 +70,7 @@ final class Migration {
         this.etcd = etcd;
         this.balsa = balsa;
         this.leases = new CopiedLeases(etcd, balsa);
-        this.writer = new RevisionWriter(balsa, leases, balsa.revision());
+        this.writer = new ReplayWriter(balsa, leases, balsa.revision());
         this.report = report;
     }
 

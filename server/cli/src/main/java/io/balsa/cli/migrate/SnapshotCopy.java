@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.auth.AuthRole;
 import io.balsa.kv.store.auth.AuthState;
-import io.balsa.kv.store.auth.Role;
 import io.balsa.kv.store.auth.User;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.raft.log.disk.FileDisk;
@@ -38,7 +38,7 @@ import java.util.function.Function;
 final class SnapshotCopy {
     private final EtcdConnection etcd;
     private final EtcdConnection balsa;
-    private final RevisionWriter writer;
+    private final ReplayWriter writer;
     private final Consumer<String> report;
     private final Runnable onProgress;
 
@@ -47,7 +47,7 @@ final class SnapshotCopy {
     SnapshotCopy(
             EtcdConnection etcd,
             EtcdConnection balsa,
-            RevisionWriter writer,
+            ReplayWriter writer,
             Consumer<String> report,
             Runnable onProgress) {
         this.etcd = etcd;
@@ -153,7 +153,7 @@ final class SnapshotCopy {
                                 auth.isEnabled() ? ", and enabled authentication" : ""));
     }
 
-    private void copyRole(Role role) {
+    private void copyRole(AuthRole role) {
         var addition = AuthRoleAddRequest.newBuilder().setName(role.name()).build();
         addUnlessItExists(stub -> stub.roleAdd(addition));
         for (var permission : role.permissions()) {

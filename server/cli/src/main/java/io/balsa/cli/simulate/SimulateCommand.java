@@ -9,8 +9,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.Logging;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Table;
 import io.balsa.cli.terminal.Terminal;
@@ -183,7 +183,7 @@ public final class SimulateCommand implements Callable<Integer> {
 
     private static ObjectNode json(SeedReport report) {
         var violation = report.violation();
-        return Json.object()
+        return OutputJson.object()
                 .put("seed", report.plan().seed())
                 .put("violates", violation == null ? null : violation.property());
     }
@@ -273,7 +273,7 @@ public final class SimulateCommand implements Callable<Integer> {
         }
 
         ObjectNode json() {
-            var json = Json.object().put("first_seed", firstSeed).put("passed", passed);
+            var json = OutputJson.object().put("first_seed", firstSeed).put("passed", passed);
             json.put("elapsed_ms", elapsed.toMillis());
             section(coverage, FAULT).forEach(json.putObject("faults")::put);
             section(coverage, "workload ").forEach(json.putObject("workloads")::put);

@@ -1,7 +1,7 @@
 package io.balsa.cli.snapshot;
 
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.raft.log.disk.FileDisk;
@@ -69,7 +69,11 @@ public record SnapshotSummary(long revision, long keys, int leases, long bytes, 
     }
 
     public void print(OutputOption output) {
-        var json = Json.object().put("revision", revision).put("keys", keys).put("leases", leases);
+        var json =
+                OutputJson.object()
+                        .put("revision", revision)
+                        .put("keys", keys)
+                        .put("leases", leases);
         output.print(
                 json.put("bytes", bytes).put("sha256", checksum),
                 "revision %d, %,d keys, %,d leases, %,d bytes%n"

@@ -101,7 +101,7 @@ public final class CommandLineFailure extends RuntimeException {
 
     /// One JSON object on one line.
     public String json() {
-        return Json.object()
+        return OutputJson.object()
                 .put("code", details.code)
                 .put("exit_code", exitCode)
                 .put("message", getMessage())

@@ -46,7 +46,7 @@ public final class OutputOption {
             table.row(json.valueStream().map(JsonNode::asText).toArray(String[]::new));
             write(table.text());
         } else {
-            write(isJson() ? Json.text(json) + "\n" : text);
+            write(isJson() ? OutputJson.text(json) + "\n" : text);
         }
     }
 
@@ -69,7 +69,7 @@ public final class OutputOption {
     ///
     /// @param name of the list in JSON
     public void printList(String name, List<String> elements) {
-        var json = Json.object();
+        var json = OutputJson.object();
         elements.forEach(json.putArray(name)::add);
         print(json, elements.stream().map(each -> each + "\n").collect(Collectors.joining()));
     }

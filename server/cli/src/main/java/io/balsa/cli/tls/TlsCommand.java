@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Table;
 import io.balsa.cli.tls.Pki.PemFiles;
@@ -248,7 +248,7 @@ public final class TlsCommand {
             Pki pki, List<TlsDirectory> directories, String advice, OutputOption output)
             throws IOException, GeneralSecurityException {
         var table = new Table("directory", "expires", "hosts");
-        var json = Json.object();
+        var json = OutputJson.object();
         var authorities = pki.authorities().path().toString();
         var authorityExpiry = pki.authority(Port.CLIENT).expiry();
         table.row(authorities, date(authorityExpiry), "");

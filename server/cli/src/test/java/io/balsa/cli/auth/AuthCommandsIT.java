@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.CliRunner.Outcome;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;
@@ -76,7 +76,7 @@ class AuthCommandsIT {
         endpoints = TestCluster.endpoint(cluster.alone());
         does("user", "add", "root:secret");
         does("user", "grant-role", "root", "root");
-        assertThat(Json.parse(run("user", "list", "-o", "json").out()))
+        assertThat(OutputJson.parse(run("user", "list", "-o", "json").out()))
                 .hasToString("{\"users\":[\"root\"]}");
         does("auth", "enable");
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.FakeEtcdServer;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.raft.testkit.certificate.TestAuthority;
 import io.balsa.testkit.TestCluster;
 
@@ -38,7 +38,7 @@ class BenchCommandIT {
 
         assertThat(outcome.exitCode()).isZero();
         assertThat(server.puts).hasValue(500);
-        var json = Json.parse(outcome.out());
+        var json = OutputJson.parse(outcome.out());
         assertThat(json.get("operation").asText()).isEqualTo("put");
         assertThat(json.get("clients").asInt()).isEqualTo(8);
         assertThat(json.get("requests").asLong()).isEqualTo(500);
@@ -82,7 +82,7 @@ class BenchCommandIT {
         var outcome = bench("put", "--requests", "200", "--clients", "4", "-o", "json");
 
         assertThat(outcome.exitCode()).isZero();
-        var json = Json.parse(outcome.out());
+        var json = OutputJson.parse(outcome.out());
         assertThat(json.get("requests").asLong()).isEqualTo(180);
         assertThat(json.get("failures").get("UNAVAILABLE").asLong()).isEqualTo(20);
     }
@@ -123,7 +123,7 @@ class BenchCommandIT {
                         "json");
 
         assertThat(outcome.exitCode()).isEqualTo(1);
-        var failures = Json.parse(outcome.out()).get("failures");
+        var failures = OutputJson.parse(outcome.out()).get("failures");
         assertThat(failures.get("DEADLINE_EXCEEDED").asLong()).isEqualTo(2);
     }
 

@@ -8,7 +8,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.CliRunner.Outcome;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.Server;
 import io.balsa.testkit.TestCluster;
@@ -40,11 +40,11 @@ class ClusterCommandsIT {
         var all = TestCluster.endpoints(servers);
         var third =
                 ok("member add 3=%s --promote -o json -e %s".formatted(peer(servers.get(2)), all));
-        assertThat(Json.parse(third.out()).at("/members/2/voter").asBoolean()).isTrue();
+        assertThat(OutputJson.parse(third.out()).at("/members/2/voter").asBoolean()).isTrue();
         assertThat(ok("cluster transfer 2 -e " + all).out())
                 .startsWith("member 2 is the leader, term ");
         assertThat(TestCluster.leader(servers)).isSameAs(servers.get(1));
-        var removed = Json.parse(ok("member remove 3 -o json -e " + all).out());
+        var removed = OutputJson.parse(ok("member remove 3 -o json -e " + all).out());
         assertThat(removed.get("members")).hasSize(2);
         assertThat(removed.at("/retired/0").asLong()).isEqualTo(3);
     }
@@ -97,7 +97,7 @@ class ClusterCommandsIT {
 
         var outcome = ok("cluster transfer -o json -e " + TestCluster.endpoints(servers));
 
-        assertThat(Json.parse(outcome.out()).get("term").asLong()).isGreaterThan(1);
+        assertThat(OutputJson.parse(outcome.out()).get("term").asLong()).isGreaterThan(1);
         assertThat(TestCluster.leader(TestCluster.without(before, servers))).isNotNull();
     }
 
@@ -225,7 +225,7 @@ class ClusterCommandsIT {
 
         var json = ok("cluster watch --changes 1 -o json -e " + all).out();
         assertThat(json.lines()).hasSize(1);
-        assertThat(Json.parse(json).get("term").asLong()).isPositive();
+        assertThat(OutputJson.parse(json).get("term").asLong()).isPositive();
     }
 
     @Test

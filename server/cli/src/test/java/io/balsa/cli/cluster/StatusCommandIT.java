@@ -3,7 +3,7 @@ package io.balsa.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.cli.CliRunner;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;
@@ -51,7 +51,9 @@ class StatusCommandIT {
         var up = TestCluster.endpoint(cluster.alone());
         var down = TestCluster.unusedEndpoint();
 
-        var json = Json.parse(CliRunner.run("status", "-o", "json", "-e", up + "," + down).out());
+        var json =
+                OutputJson.parse(
+                        CliRunner.run("status", "-o", "json", "-e", up + "," + down).out());
 
         assertThat(json.get("status").asText()).isEqualTo("HEALTHY");
         assertThat(json.get("problems")).isEmpty();

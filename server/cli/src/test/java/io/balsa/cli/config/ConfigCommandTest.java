@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.balsa.cli.CliRunner;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.Overrides;
 import io.balsa.server.config.Values.Effective;
@@ -93,7 +93,7 @@ class ConfigCommandTest {
     void printsJson() throws Exception {
         var outcome = CliRunner.run("config", "check", "-o", "json", "--set", "raft.priority=3");
 
-        var all = Json.parse(outcome.out());
+        var all = OutputJson.parse(outcome.out());
         assertThat(all.valueStream().map(each -> each.get("key").asText()))
                 .contains("node.node_id", "storage.flush_interval_ms");
         assertThat(all.valueStream().map(Object::toString))

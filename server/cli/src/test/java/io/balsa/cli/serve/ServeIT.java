@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.raft.testkit.certificate.TestAuthority;
 import io.balsa.raft.testkit.network.FreePorts;
 
@@ -66,7 +66,7 @@ class ServeIT {
 
             assertThat(member.exitCode()).isZero();
             for (var line : lines) {
-                var object = Json.parse(line);
+                var object = OutputJson.parse(line);
                 assertThat(object.get("timestamp").isNumber()).isTrue();
                 assertThat(object.get("level").asText()).matches("DEBUG|INFO|WARN|ERROR");
                 assertThat(object.get("loggerName").asText()).contains(".");

@@ -18,7 +18,7 @@ import io.balsa.scenarios.MemberHttpClient.Response;
 import io.balsa.scenarios.MemberProcess;
 import io.balsa.scenarios.Polling;
 import io.balsa.scenarios.ShellCommand;
-import io.balsa.server.service.pipeline.Endpoint;
+import io.balsa.server.service.pipeline.EndpointRules;
 import io.balsa.server.service.pipeline.Endpoints;
 import io.balsa.wire.etcd.AuthEnableRequest;
 import io.balsa.wire.etcd.AuthGrpc;
@@ -240,7 +240,7 @@ class EveryLimitIT {
     private void attackRpc(Siege siege, MethodDescriptor method, Message plausible)
             throws Exception {
         var extremes = ExtremeRequests.of(plausible);
-        var isPermitted = Endpoints.named(name(method)).access() != Endpoint.Access.ADMIN;
+        var isPermitted = Endpoints.named(name(method)).access() != EndpointRules.Access.ADMIN;
         var channels = List.of(siege.channel(1), siege.channel(1));
         run(
                 2 * Math.max(isPermitted ? 16 : 2, extremes.size()),

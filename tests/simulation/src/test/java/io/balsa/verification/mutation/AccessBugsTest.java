@@ -42,8 +42,8 @@ class AccessBugsTest {
                         "any member without a log serves administrators, also with backups",
                         "pipeline/AccessControl",
                         new Change(
-                                "(endpoint.access() == Endpoint.Access.BOOTSTRAP",
-                                "(endpoint.access().compareTo(Endpoint.Access.ADMIN) >= 0")),
+                                "(endpoint.access() == EndpointRules.Access.BOOTSTRAP",
+                                "(endpoint.access().compareTo(EndpointRules.Access.ADMIN) >= 0")),
                 NoResponseBeforeCatchUp.class);
     }
 

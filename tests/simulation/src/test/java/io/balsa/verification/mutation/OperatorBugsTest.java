@@ -75,7 +75,7 @@ class OperatorBugsTest {
         BUGS.assertFound(
                 PlantedBug.inService(
                         "a local read proves readiness",
-                        "health/Readiness",
+                        "health/ReadinessProbe",
                         new Change("store.confirm(TIMEOUT)", "store.freeCompacted()")),
                 HealthChecksAreTruthful.class);
     }

@@ -58,7 +58,7 @@ class WatchBugsTest {
         BUGS.assertFound(
                 PlantedBug.inFile(
                         "the Java client takes a stream's progress for that of a rejected watch",
-                        "client/src/main/java/io/balsa/client/watch/WatchStream.java",
+                        "client/src/main/java/io/balsa/client/watch/WatchConnection.java",
                         new Change("if (watcher != null && watcher.id != NO_ID) {", "if (true) {")),
                 JavaWatchesAreReliable.class);
     }
@@ -68,7 +68,7 @@ class WatchBugsTest {
         BUGS.assertFound(
                 PlantedBug.inFile(
                         "the Java client delivers events from before the start of a watch",
-                        "client/src/main/java/io/balsa/client/watch/WatchStream.java",
+                        "client/src/main/java/io/balsa/client/watch/WatchConnection.java",
                         new Change(
                                 "this.neededRevision = watch.next();", "this.neededRevision = 0;")),
                 JavaWatchesAreReliable.class);

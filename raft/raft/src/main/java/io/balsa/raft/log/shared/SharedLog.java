@@ -53,7 +53,7 @@ public final class SharedLog implements AutoCloseable {
                     + " resend its data.";
 
     private final Journal journal;
-    private final Cleaner cleaner;
+    private final JournalCleaner cleaner;
     private final List<String> repairs;
 
     /// The groups that are open, or being replaced or deleted.
@@ -77,7 +77,7 @@ public final class SharedLog implements AutoCloseable {
 
     private record Deletion(long group, Completion done) implements Request {}
 
-    private SharedLog(Journal journal, Cleaner cleaner, List<String> repairs) {
+    private SharedLog(Journal journal, JournalCleaner cleaner, List<String> repairs) {
         this.journal = journal;
         this.cleaner = cleaner;
         this.repairs = repairs;
@@ -98,7 +98,7 @@ public final class SharedLog implements AutoCloseable {
             if (repairs.isEmpty() && !isAnyGroupRepairing(journal)) {
                 QuarantinedFiles.delete(disk);
             }
-            var cleaner = new Cleaner(disk, journal, segmentBytes);
+            var cleaner = new JournalCleaner(disk, journal, segmentBytes);
             return new SharedLog(journal, cleaner, List.copyOf(repairs));
         } catch (IOException | RuntimeException failure) {
             journal.close();
@@ -109,7 +109,7 @@ public final class SharedLog implements AutoCloseable {
     private static Journal openJournal(
             Disk disk, int segmentBytes, boolean isRepairing, List<String> repairs)
             throws IOException {
-        if (Salvage.isInterrupted(disk)) {
+        if (JournalSalvage.isInterrupted(disk)) {
             repairs.add("A crash interrupted a repair." + QUARANTINED);
         } else {
             try {
@@ -121,7 +121,7 @@ public final class SharedLog implements AutoCloseable {
                 repairs.add(corruption.corruption() + QUARANTINED);
             }
         }
-        Salvage.replace(disk, segmentBytes);
+        JournalSalvage.replace(disk, segmentBytes);
         return Journal.open(disk, segmentBytes);
     }
 

@@ -33,13 +33,13 @@ public interface SnapshotStore extends AutoCloseable {
     /// Opens the latest snapshot; null if there is none.
     ///
     /// @throws CorruptSnapshotException when it is corrupt
-    @Nullable SnapshotFile open() throws IOException;
+    @Nullable OpenSnapshot open() throws IOException;
 
     /// Opens the deltas needed by a member whose latest snapshot covers the entries up to `index`.
     /// Null if they are unavailable, or not smaller than the latest snapshot.
     ///
     /// @throws CorruptSnapshotException when they are corrupt
-    default @Nullable SnapshotFile openAfter(long index) throws IOException {
+    default @Nullable OpenSnapshot openAfter(long index) throws IOException {
         return null;
     }
 

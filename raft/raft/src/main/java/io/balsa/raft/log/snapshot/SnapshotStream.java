@@ -11,12 +11,12 @@ final class SnapshotStream extends InputStream {
     /// Small, so that the bytes stay in the CPU cache between the file and their reader.
     private static final int BUFFER_BYTES = 1 << 16;
 
-    private final SnapshotFile file;
+    private final OpenSnapshot file;
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES).limit(0);
     private final CRC32C checksum = new CRC32C();
     private long position;
 
-    SnapshotStream(SnapshotFile file) {
+    SnapshotStream(OpenSnapshot file) {
         this.file = file;
     }
 

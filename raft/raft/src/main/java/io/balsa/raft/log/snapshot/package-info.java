@@ -2,7 +2,7 @@
 ///
 /// Start with [SnapshotStore], the contract. A new snapshot is either written here
 /// ([SnapshotStore.SnapshotDraft]) or received from another member
-/// ([SnapshotStore.IncomingSnapshot]). When finished, it is a [SnapshotFile] and never changes.
+/// ([SnapshotStore.IncomingSnapshot]). When finished, it is a [OpenSnapshot] and never changes.
 /// `DiskSnapshots` implements it, as docs/internals/snapshot-format.md describes.
 @NullMarked
 package io.balsa.raft.log.snapshot;

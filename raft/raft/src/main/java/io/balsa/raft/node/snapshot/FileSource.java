@@ -1,6 +1,6 @@
 package io.balsa.raft.node.snapshot;
 
-import io.balsa.raft.log.snapshot.SnapshotFile;
+import io.balsa.raft.log.snapshot.OpenSnapshot;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.SnapshotOptions.SnapshotTransferLimits;
@@ -26,7 +26,7 @@ record FileSource(
     /// The files for a snapshot, which was the latest when it was opened. Null if there are none.
     ///
     /// @throws SnapshotChangingException if they might not match it
-    StateFiles.@Nullable Outgoing openFor(SnapshotFile file) throws IOException {
+    StateFiles.@Nullable Outgoing openFor(OpenSnapshot file) throws IOException {
         var snapshot = file.id();
         if (files == null) {
             return null;

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.RaftState.SnapshotTransfer;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
-import io.balsa.raft.log.snapshot.SnapshotFile;
+import io.balsa.raft.log.snapshot.OpenSnapshot;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage.Block;
@@ -296,8 +296,8 @@ final class SnapshotSender {
     }
 
     /// Only the deltas that the receiver lacks, if they exist and are smaller than the whole.
-    private SnapshotFile open(Transfer transfer) throws IOException {
-        SnapshotFile file = null;
+    private OpenSnapshot open(Transfer transfer) throws IOException {
+        OpenSnapshot file = null;
         if (transfer.latestIndex > 0 && !withCorruptDeltas.contains(transfer.to)) {
             try {
                 file = source.store().openAfter(transfer.latestIndex);
@@ -358,7 +358,7 @@ final class SnapshotSender {
     static final class OutgoingSnapshot implements AutoCloseable {
         private static final Logger LOG = LoggerFactory.getLogger(OutgoingSnapshot.class);
 
-        private final SnapshotFile snapshot;
+        private final OpenSnapshot snapshot;
         private final Map<String, Content> contents = new HashMap<>();
         private StateFiles.@Nullable Outgoing files;
         private @Nullable File manifest;
@@ -371,7 +371,7 @@ final class SnapshotSender {
         }
 
         /// Closes `snapshot` if it fails.
-        OutgoingSnapshot(SnapshotFile snapshot, FileSource source) throws IOException {
+        OutgoingSnapshot(OpenSnapshot snapshot, FileSource source) throws IOException {
             this.snapshot = snapshot;
             add(Manifest.fileOf(snapshot.id()), snapshot::read);
             try {

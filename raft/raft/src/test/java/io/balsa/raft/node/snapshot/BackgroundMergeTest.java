@@ -7,7 +7,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.raft.Incremental;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.disk.FileDisk;
-import io.balsa.raft.log.snapshot.SnapshotFile;
+import io.balsa.raft.log.snapshot.OpenSnapshot;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
@@ -218,7 +218,7 @@ class BackgroundMergeTest {
     /// Lists snapshots, but finds none when one is opened.
     private record StoreWithoutContent(SnapshotStore store) implements SnapshotStore {
         @Override
-        public @Nullable SnapshotFile open() {
+        public @Nullable OpenSnapshot open() {
             return null;
         }
 

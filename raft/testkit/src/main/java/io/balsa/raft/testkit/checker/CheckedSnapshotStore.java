@@ -3,7 +3,7 @@ package io.balsa.raft.testkit.checker;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.CheckedLogStore.ConcurrentUseCheck;
 import io.balsa.raft.log.ContractViolation;
-import io.balsa.raft.log.snapshot.SnapshotFile;
+import io.balsa.raft.log.snapshot.OpenSnapshot;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotRules;
 import io.balsa.raft.log.snapshot.SnapshotStore;
@@ -78,7 +78,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
     }
 
     @Override
-    public @Nullable SnapshotFile open() throws IOException {
+    public @Nullable OpenSnapshot open() throws IOException {
         checkOpen();
         var before = latest;
         var file = store.open();
@@ -87,7 +87,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
     }
 
     @Override
-    public @Nullable SnapshotFile openAfter(long index) throws IOException {
+    public @Nullable OpenSnapshot openAfter(long index) throws IOException {
         checkOpen();
         var file = store.openAfter(index);
         check(
@@ -140,13 +140,13 @@ public final class CheckedSnapshotStore implements SnapshotStore {
     }
 
     /// Checks the use of one snapshot that is being read.
-    private static final class CheckedFile implements SnapshotFile {
+    private static final class CheckedFile implements OpenSnapshot {
         private final ConcurrentUseCheck reader =
                 new ConcurrentUseCheck(CONTRACT, "one thread at a time reads from an open file");
-        private final SnapshotFile file;
+        private final OpenSnapshot file;
         private boolean isClosed;
 
-        CheckedFile(SnapshotFile file) {
+        CheckedFile(OpenSnapshot file) {
             this.file = file;
             check(
                     file.id().last().equals(file.metadata().last()),

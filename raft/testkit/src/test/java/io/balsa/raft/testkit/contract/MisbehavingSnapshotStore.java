@@ -1,7 +1,7 @@
 package io.balsa.raft.testkit.contract;
 
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.snapshot.SnapshotFile;
+import io.balsa.raft.log.snapshot.OpenSnapshot;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
@@ -32,7 +32,7 @@ final class MisbehavingSnapshotStore implements SnapshotStore {
     }
 
     @Override
-    public @Nullable SnapshotFile open() throws IOException {
+    public @Nullable OpenSnapshot open() throws IOException {
         var file = snapshots.open();
         return forgetsTheLatest || file == null ? null : new File(file);
     }
@@ -132,10 +132,10 @@ final class MisbehavingSnapshotStore implements SnapshotStore {
         }
     }
 
-    private final class File implements SnapshotFile {
-        private final SnapshotFile file;
+    private final class File implements OpenSnapshot {
+        private final OpenSnapshot file;
 
-        File(SnapshotFile file) {
+        File(OpenSnapshot file) {
             this.file = file;
         }
 

@@ -14,7 +14,7 @@ import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.ServerStream;
 import io.balsa.server.service.auth.Login;
 import io.balsa.server.service.health.HealthMonitor;
-import io.balsa.server.service.health.Readiness;
+import io.balsa.server.service.health.ReadinessProbe;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.ClusterAdmin.ClusterChange;
@@ -62,7 +62,7 @@ public final class AdminService implements AutoCloseable {
     private final ClusterAdmin admin;
     private final MembershipRequests changes;
     private final StoreRequests requests;
-    private final Readiness readiness;
+    private final ReadinessProbe readiness;
     private final HealthMonitor health;
     private final Login login;
     private final String peerAddress;

@@ -7,7 +7,7 @@ import io.balsa.server.api.binding.LeaseResponses;
 import io.balsa.server.api.binding.Response;
 import io.balsa.server.net.large.LazyMessage;
 import io.balsa.server.service.codec.ByteStrings;
-import io.balsa.server.service.lease.Leases;
+import io.balsa.server.service.lease.LeaseRequests;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.request.RequestFailure;
@@ -27,7 +27,7 @@ import java.util.List;
 /// The gRPC service for leases with millisecond TTLs.
 ///
 /// @param timeoutNanos how long a client may take nothing of a large response
-public record LeaseService(Leases leases, long timeoutNanos) {
+public record LeaseService(LeaseRequests leases, long timeoutNanos) {
 
     public BindableService bind(Pipeline pipeline) {
         return new GrpcService(pipeline, LeaseServiceGrpc.getServiceDescriptor())
@@ -66,7 +66,7 @@ public record LeaseService(Leases leases, long timeoutNanos) {
                 LeaseResponses.withKeys(head.getLease(), Lease.KEYS_FIELD_NUMBER, keys));
     }
 
-    private static LeaseStatusResponse status(long id, Leases.@Nullable Status status) {
+    private static LeaseStatusResponse status(long id, LeaseRequests.@Nullable Status status) {
         if (status == null) {
             return LeaseStatusResponse.getDefaultInstance();
         }

@@ -7,7 +7,7 @@ import io.balsa.server.net.grpc.GrpcCalls;
 import io.balsa.server.service.admission.WorkClass;
 import io.balsa.server.service.lock.Locks.LockFailure;
 import io.balsa.server.service.pipeline.Call;
-import io.balsa.server.service.pipeline.Endpoint;
+import io.balsa.server.service.pipeline.EndpointRules;
 import io.balsa.server.service.pipeline.Endpoints;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
@@ -90,7 +90,7 @@ public final class GrpcService implements BindableService {
     public static BindableService requirePublic(BindableService service) {
         for (var method : service.bindService().getMethods()) {
             var endpoint = Endpoints.named(method.getMethodDescriptor().getFullMethodName());
-            if (endpoint.access() != Endpoint.Access.PUBLIC) {
+            if (endpoint.access() != EndpointRules.Access.PUBLIC) {
                 throw new IllegalStateException(endpoint.name() + " would bypass the pipeline");
             }
         }
@@ -259,7 +259,7 @@ public final class GrpcService implements BindableService {
         return this;
     }
 
-    private Call open(Endpoint endpoint, Metadata headers, Attributes attributes) {
+    private Call open(EndpointRules endpoint, Metadata headers, Attributes attributes) {
         return pipeline.open(
                 endpoint,
                 new Call.Transport(

@@ -7,11 +7,11 @@ import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.HttpRoutes;
 import io.balsa.server.service.pipeline.Call;
-import io.balsa.server.service.pipeline.Endpoint;
+import io.balsa.server.service.pipeline.EndpointRules;
 import io.balsa.server.service.pipeline.Endpoints;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.request.Credentials;
+import io.balsa.server.service.request.CallerCredentials;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
 
@@ -78,13 +78,14 @@ public record HttpApi(HttpRoutes routes, Pipeline pipeline, ErrorFormat errors) 
                 http -> Request.of(_ -> handler.handle(http).toCompletableFuture()));
     }
 
-    private CompletionStage<HttpResponse> serve(Endpoint endpoint, Route route, HttpRequest http) {
+    private CompletionStage<HttpResponse> serve(
+            EndpointRules endpoint, Route route, HttpRequest http) {
         var connection = http.connection();
         var call =
                 pipeline.open(
                         endpoint,
                         new Call.Transport(
-                                Credentials.of(
+                                CallerCredentials.of(
                                         http.headers(),
                                         http.connection().session(),
                                         http.connection().client()),

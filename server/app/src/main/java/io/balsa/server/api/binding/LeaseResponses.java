@@ -10,9 +10,9 @@ import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.server.net.large.LazyMessage;
-import io.balsa.server.service.lease.Leases;
-import io.balsa.server.service.lease.Leases.Found;
-import io.balsa.server.service.lease.Leases.Status;
+import io.balsa.server.service.lease.LeaseRequests;
+import io.balsa.server.service.lease.LeaseRequests.Found;
+import io.balsa.server.service.lease.LeaseRequests.Status;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.store.StoreResult;
@@ -32,7 +32,7 @@ public record LeaseResponses<A>(
         Function<Found<@Nullable Status>, A> whole,
         BiFunction<A, List<KeyValue>, LazyMessage> large) {
 
-    public Request<Response<A>> status(Leases leases, long id, boolean withKeys) {
+    public Request<Response<A>> status(LeaseRequests leases, long id, boolean withKeys) {
         Request<Found<@Nullable Status>> first = leases.status(id, withKeys);
         var keys = leases.keys(id);
         return first.withAction(call ->

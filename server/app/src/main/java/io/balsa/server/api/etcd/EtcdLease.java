@@ -8,7 +8,7 @@ import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.LeaseResponses;
 import io.balsa.server.api.binding.Response;
 import io.balsa.server.service.codec.ByteStrings;
-import io.balsa.server.service.lease.Leases;
+import io.balsa.server.service.lease.LeaseRequests;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.store.StoreResult;
@@ -32,7 +32,7 @@ import java.util.List;
 /// etcd's lease service. Its TTLs are in seconds.
 ///
 /// @param timeoutNanos how long a client may take nothing of a large response
-public record EtcdLease(Leases leases, ResponseHeaders headers, long timeoutNanos) {
+public record EtcdLease(LeaseRequests leases, ResponseHeaders headers, long timeoutNanos) {
     /// Clients renew all their leases with one stream.
     private static final int RENEWALS_MAX = 4_096;
 
@@ -93,7 +93,7 @@ public record EtcdLease(Leases leases, ResponseHeaders headers, long timeoutNano
     }
 
     private LeaseTimeToLiveResponse timeToLive(
-            long id, Leases.Found<Leases.@Nullable Status> found) {
+            long id, LeaseRequests.Found<LeaseRequests.@Nullable Status> found) {
         var response =
                 LeaseTimeToLiveResponse.newBuilder()
                         .setHeader(headers.of(found.term(), found.revision()))
@@ -108,7 +108,7 @@ public record EtcdLease(Leases leases, ResponseHeaders headers, long timeoutNano
                 .build();
     }
 
-    private LeaseLeasesResponse list(Leases.Found<List<Long>> found) {
+    private LeaseLeasesResponse list(LeaseRequests.Found<List<Long>> found) {
         var response =
                 LeaseLeasesResponse.newBuilder()
                         .setHeader(headers.of(found.term(), found.revision()));

@@ -16,7 +16,7 @@ import io.balsa.server.net.http.BadRequest;
 import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
-import io.balsa.server.service.lease.Leases;
+import io.balsa.server.service.lease.LeaseRequests;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
 import io.balsa.server.service.request.PermissionCheck;
@@ -36,7 +36,7 @@ public final class KeyRoutes {
     private KeyRoutes() {}
 
     /// Adds the routes for keys.
-    public static void addTo(HttpApi api, StoreRequests requests, Leases leases) {
+    public static void addTo(HttpApi api, StoreRequests requests, LeaseRequests leases) {
         var key = new SingleKey(requests);
         api.withErrors(KeyRoutes::response)
                 .on(GET, "/kv/{key}", key::read)
@@ -126,7 +126,7 @@ public final class KeyRoutes {
     /// `GET /leases?id=7f&offset=500`: the number of leases whose id in hex contains `id`, and a
     /// page of them with their TTLs and first keys, in Base64. The etcd API would need one request
     /// per lease.
-    record LeaseList(Leases leases) implements HttpApi.Route {
+    record LeaseList(LeaseRequests leases) implements HttpApi.Route {
         private static final int LEASES_MAX = 500;
         private static final int KEYS_MAX = 10;
 
@@ -140,12 +140,12 @@ public final class KeyRoutes {
             if (!offset.matches("\\d{1,9}")) {
                 throw new BadRequest("offset must be a number of leases, such as 500");
             }
-            var page = new Leases.Page(id, Integer.parseInt(offset), LEASES_MAX);
+            var page = new LeaseRequests.Page(id, Integer.parseInt(offset), LEASES_MAX);
             // One extra key reveals whether there are more.
             return leases.summary(page, KEYS_MAX + 1).mapLarge(LeaseList::render);
         }
 
-        private static HttpResponse render(Leases.Summary some) {
+        private static HttpResponse render(LeaseRequests.Summary some) {
             return Json.response(
                     200,
                     body -> {

@@ -6,7 +6,7 @@ import io.balsa.server.net.large.MessagePieces.Piece;
 import io.balsa.server.net.large.MessageSink;
 import io.balsa.server.net.large.MessageSink.AssemblingSink;
 import io.balsa.server.net.large.MessageSink.MessageEncoding;
-import io.balsa.server.service.request.Credentials;
+import io.balsa.server.service.request.CallerCredentials;
 import io.balsa.server.service.request.RequestMemory;
 import io.grpc.Attributes;
 import io.grpc.Context;
@@ -38,9 +38,9 @@ public final class GrpcCalls {
     private GrpcCalls() {}
 
     /// The credentials of a call. The token is in the header `token`, else `authorization`.
-    public static Credentials credentials(Metadata headers, Attributes attributes) {
+    public static CallerCredentials credentials(Metadata headers, Attributes attributes) {
         var token = headers.get(TOKEN);
-        return Credentials.ofHeader(
+        return CallerCredentials.ofHeader(
                 token == null ? headers.get(AUTHORIZATION) : token,
                 attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION),
                 attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));

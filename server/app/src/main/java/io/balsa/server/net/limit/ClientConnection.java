@@ -7,7 +7,7 @@ import io.balsa.server.service.memory.Ledger.Classification.Reserve;
 import io.balsa.server.service.memory.MemoryBudget;
 import io.balsa.server.service.memory.Payer;
 import io.balsa.server.service.memory.Reservation;
-import io.balsa.server.service.request.Credentials;
+import io.balsa.server.service.request.CallerCredentials;
 import io.balsa.server.service.request.RequestMemory.CallClassifier;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.DuplexChannel;
@@ -157,7 +157,7 @@ public final class ClientConnection {
     }
 
     /// Who pays for a request whose headers have arrived.
-    public Payer classify(String endpoint, Credentials credentials) {
+    public Payer classify(String endpoint, CallerCredentials credentials) {
         var call = port.classifier().classify(endpoint, credentials);
         if (call.isTrusted()) {
             port.connections().trust(slot, call.owner());

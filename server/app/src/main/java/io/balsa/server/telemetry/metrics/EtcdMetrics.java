@@ -14,7 +14,7 @@ import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.transport.TransportStatistics;
 import io.balsa.raft.transport.TransportStatistics.Peer;
 import io.balsa.server.api.etcd.EtcdMaintenance;
-import io.balsa.server.service.health.Readiness.CheckResults;
+import io.balsa.server.service.health.ReadinessProbe.CheckResults;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.ReplicatedStore.StoreUsage;

@@ -6,7 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.auth.AuthChange;
-import io.balsa.kv.store.auth.Role;
+import io.balsa.kv.store.auth.AuthRole;
 import io.balsa.kv.store.command.Command.ChangeAuth;
 import io.balsa.server.service.admission.Cancellation;
 import io.balsa.server.service.admission.Requester;
@@ -81,8 +81,8 @@ public final class RootPassword {
         if (root == null) {
             return hash(password).thenCompose(hash -> change(new AuthChange.AddUser(ROOT, hash)));
         }
-        if (!root.roles().contains(Role.ROOT)) {
-            return change(new AuthChange.GrantRole(ROOT, Role.ROOT));
+        if (!root.roles().contains(AuthRole.ROOT)) {
+            return change(new AuthChange.GrantRole(ROOT, AuthRole.ROOT));
         }
         return login.passwords()
                 .check(requester, ROOT, password, root.passwordHash())

@@ -2,7 +2,7 @@ package io.balsa.server.service.codec;
 
 import static io.balsa.server.service.codec.ByteStrings.string;
 
-import io.balsa.kv.store.auth.Role.Permission;
+import io.balsa.kv.store.auth.AuthRole.Permission;
 import io.balsa.kv.store.model.KeyValue;
 
 /// Converts the store's values to the protobuf messages that etcd's API and snapshot format share.

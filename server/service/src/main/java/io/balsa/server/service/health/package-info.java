@@ -1,7 +1,7 @@
 /// The health of the cluster, and the health checks of one member.
 ///
-/// Start with [HealthMonitor] for the cluster, and with [Readiness], [ApplyProbe] and [DiskProbe]
-/// for the member.
+/// Start with [HealthMonitor] for the cluster, and with [ReadinessProbe], [ApplyProbe] and
+/// [DiskProbe] for the member.
 @NullMarked
 package io.balsa.server.service.health;
 

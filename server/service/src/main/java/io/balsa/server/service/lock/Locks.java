@@ -10,7 +10,7 @@ import io.balsa.kv.store.model.Operation.DeleteRange;
 import io.balsa.kv.store.model.Operation.Txn;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.Consistency;
-import io.balsa.server.service.lease.Leases;
+import io.balsa.server.service.lease.LeaseRequests;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Request;
@@ -54,11 +54,11 @@ public final class Locks {
     private final StoreRequests requests;
     private final ReplicatedStore store;
     private final WatchHub watches;
-    private final Leases leases;
+    private final LeaseRequests leases;
     private final Scheduler tasks;
     private final Set<LockAttempt> waiting = Collections.synchronizedSet(new LinkedHashSet<>());
 
-    private Locks(StoreRequests requests, WatchHub watches, Leases leases, Scheduler tasks) {
+    private Locks(StoreRequests requests, WatchHub watches, LeaseRequests leases, Scheduler tasks) {
         this.requests = requests;
         this.store = requests.store();
         this.watches = watches;
@@ -70,7 +70,7 @@ public final class Locks {
     ///
     /// @param tasks runs short tasks until the member stops
     public static Locks start(
-            StoreRequests requests, WatchHub watches, Leases leases, Scheduler tasks) {
+            StoreRequests requests, WatchHub watches, LeaseRequests leases, Scheduler tasks) {
         var locks = new Locks(requests, watches, leases, tasks);
         tasks.repeat(locks::checkLeader, POLL_NANOS);
         return locks;
@@ -201,7 +201,7 @@ public final class Locks {
         return watches;
     }
 
-    Leases leases() {
+    LeaseRequests leases() {
         return leases;
     }
 

@@ -35,12 +35,12 @@ import io.balsa.server.service.health.DiskProbe;
 import io.balsa.server.service.health.HealthMonitor;
 import io.balsa.server.service.health.LeaderPresence;
 import io.balsa.server.service.health.PeerReports;
-import io.balsa.server.service.health.Readiness;
-import io.balsa.server.service.health.Readiness.CheckResults;
+import io.balsa.server.service.health.ReadinessProbe;
+import io.balsa.server.service.health.ReadinessProbe.CheckResults;
 import io.balsa.server.service.health.ReportTransport;
 import io.balsa.server.service.join.JoinRequests;
 import io.balsa.server.service.join.JoinRequests.JoinAudit;
-import io.balsa.server.service.lease.Leases;
+import io.balsa.server.service.lease.LeaseRequests;
 import io.balsa.server.service.lock.Locks;
 import io.balsa.server.service.member.GracefulShutdown.ShutdownSteps;
 import io.balsa.server.service.membership.ClusterAdmin;
@@ -97,9 +97,9 @@ public final class Member implements AutoCloseable {
     private final Subscription states;
 
     private final CompletableFuture<Void> removed = new CompletableFuture<>();
-    private final Leases leases;
+    private final LeaseRequests leases;
     private final Locks locks;
-    private final Readiness readiness;
+    private final ReadinessProbe readiness;
     private final LeaderPresence leaderPresence;
     private final TimeMarker time;
     private final BackupRequests backupRequests;
@@ -162,9 +162,9 @@ public final class Member implements AutoCloseable {
                     resumeRequestsIfLed(state);
                 });
 
-        this.leases = Leases.start(requests, leaseClock, electionNanos, runtime);
+        this.leases = LeaseRequests.start(requests, leaseClock, electionNanos, runtime);
         this.locks = Locks.start(requests, watches, leases, scheduler);
-        this.readiness = new Readiness(store, runtime);
+        this.readiness = new ReadinessProbe(store, runtime);
         this.leaderPresence = new LeaderPresence(node::state, electionNanos, scheduler);
         var peers = new PeerReports(runtime, node::state);
         var clock = new ClusterClock(runtime.wallClock(), scheduler::nanoTime, peers);
@@ -222,7 +222,7 @@ public final class Member implements AutoCloseable {
         var leaseClock =
                 replica.newLeaseClock(
                         () -> NANOSECONDS.toMillis(clock.nanoTime()),
-                        Leases.outageMillisMin(raft.timing().electionMinNanos()));
+                        LeaseRequests.outageMillisMin(raft.timing().electionMinNanos()));
         var compactions = new CompactionLog();
         replica.listenToCompactions(compactions);
         var reports = new ReportTransport(raft.environment().transport());
@@ -503,7 +503,7 @@ public final class Member implements AutoCloseable {
         return watches;
     }
 
-    public Leases leases() {
+    public LeaseRequests leases() {
         return leases;
     }
 
@@ -511,7 +511,7 @@ public final class Member implements AutoCloseable {
         return locks;
     }
 
-    public Readiness readiness() {
+    public ReadinessProbe readiness() {
         return readiness;
     }
 

@@ -11,7 +11,7 @@ import io.balsa.server.service.auth.Authenticator.Identity;
 import io.balsa.server.service.auth.RootPassword;
 import io.balsa.server.service.memory.Ledger.Classification;
 import io.balsa.server.service.memory.Ledger.Classification.Reserve;
-import io.balsa.server.service.request.Credentials;
+import io.balsa.server.service.request.CallerCredentials;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
@@ -32,7 +32,7 @@ public record AccessControl(
         RootPassword rootPassword)
         implements CallClassifier {
 
-    Identity identify(Credentials credentials) {
+    Identity identify(CallerCredentials credentials) {
         return authenticator.identify(
                 store.auth(), credentials.token(), credentials.session(), credentials.address());
     }
@@ -43,11 +43,11 @@ public record AccessControl(
     }
 
     /// Whether this member's auth state is recent enough to authorize calls of the endpoint.
-    boolean canDecide(Endpoint endpoint, Identity client) {
+    boolean canDecide(EndpointRules endpoint, Identity client) {
         return store.hasCaughtUp()
-                || (endpoint.access() == Endpoint.Access.BOOTSTRAP
+                || (endpoint.access() == EndpointRules.Access.BOOTSTRAP
                         && NotAMember.isBlank(store.state()))
-                || (endpoint.access() == Endpoint.Access.DIAGNOSIS && isAlwaysAdmin(client));
+                || (endpoint.access() == EndpointRules.Access.DIAGNOSIS && isAlwaysAdmin(client));
     }
 
     /// Whether only the configuration proves that the client is an administrator. While
@@ -61,7 +61,7 @@ public record AccessControl(
 
     /// Why the client may not make a request, according to this member's state; null if it may.
     @Nullable RequestFailure rejection(
-            Endpoint endpoint, Identity client, PermissionCheck ofRequest) {
+            EndpointRules endpoint, Identity client, PermissionCheck ofRequest) {
         // A member that belongs to no cluster cannot enable authentication before its bootstrap.
         if (rootPassword.isPending() && !NotAMember.isBlank(store.state())) {
             return RequestFailure.rejected(
@@ -114,7 +114,7 @@ public record AccessControl(
     }
 
     @Override
-    public Classification classify(String endpoint, Credentials credentials) {
+    public Classification classify(String endpoint, CallerCredentials credentials) {
         var owner = owner(identify(credentials), credentials.address());
         var reserve = Endpoints.isRenewal(endpoint) ? Reserve.RENEWAL : Reserve.NONE;
         return owner.equals(Principal.ANONYMOUS)

@@ -52,12 +52,12 @@ final class AuditLog {
             return;
         }
         var audit = call.endpoint().audit();
-        var isChange = event == null ? audit == Endpoint.Audit.CHANGE : event.isChange();
+        var isChange = event == null ? audit == EndpointRules.Audit.CHANGE : event.isChange();
         if (failure != null) {
             recordFailure(call, event, FailureCauses.of(failure));
         } else if (isChange) {
             log(Level.INFO, call, describe(call, event), "allowed");
-        } else if (audit != Endpoint.Audit.NONE && sink.isEnabled(Level.DEBUG)) {
+        } else if (audit != EndpointRules.Audit.NONE && sink.isEnabled(Level.DEBUG)) {
             log(Level.DEBUG, call, describe(call, event), "allowed");
         }
     }
@@ -99,9 +99,9 @@ final class AuditLog {
     /// Failed logins have their own rate limit, so that other rejections cannot hide them. Password
     /// hashing already bounds their rate.
     private static Object payer(Call call, Throwable failure) {
-        return call.endpoint().access() == Endpoint.Access.LOGIN
+        return call.endpoint().access() == EndpointRules.Access.LOGIN
                         && !(failure instanceof RequestFailure)
-                ? List.of(Endpoint.Access.LOGIN, call.networkRequester().owner())
+                ? List.of(EndpointRules.Access.LOGIN, call.networkRequester().owner())
                 : call.owner();
     }
 

@@ -13,7 +13,7 @@ import io.balsa.server.service.admission.WorkClass;
 import io.balsa.server.service.auth.Authenticator.Identity;
 import io.balsa.server.service.memory.Ledger.Account;
 import io.balsa.server.service.request.CallerContext;
-import io.balsa.server.service.request.Credentials;
+import io.balsa.server.service.request.CallerCredentials;
 import io.balsa.server.service.request.RequestMemory;
 import io.balsa.server.service.runtime.ServiceRuntime;
 
@@ -24,8 +24,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/// One call of an [Endpoint] by a client: an RPC, which may be a stream of many requests, or an
-/// HTTP request. It is all that an action knows about its caller. Thread-safe.
+/// One call of an [EndpointRules] by a client: an RPC, which may be a stream of many requests, or
+/// an HTTP request. It is all that an action knows about its caller. Thread-safe.
 ///
 /// The client is authenticated once, when the call starts, so a stream outlives its token, as in
 /// etcd. Its principal becomes invalid as soon as the user's password changes, however.
@@ -39,7 +39,7 @@ public final class Call implements CallerContext {
     private static final int CALL_BYTES = 8 << 10;
 
     private final Pipeline pipeline;
-    private final Endpoint endpoint;
+    private final EndpointRules endpoint;
     private final Transport transport;
     private final Executor executor;
     private final Cancellation cancellation = new Cancellation();
@@ -52,14 +52,14 @@ public final class Call implements CallerContext {
     /// @param eventLoop of its connection; null for an in-process client
     /// @param isBinary whether small responses are cheap enough to encode on the apply thread
     public record Transport(
-            Credentials credentials,
+            CallerCredentials credentials,
             RequestMemory memory,
             @Nullable Executor eventLoop,
             boolean isBinary) {}
 
     Call(
             Pipeline pipeline,
-            Endpoint endpoint,
+            EndpointRules endpoint,
             Transport transport,
             Executor executor,
             Identity identity) {
@@ -205,11 +205,12 @@ public final class Call implements CallerContext {
     /// client has sent.
     public Call detached() {
         var bare =
-                new Transport(new Credentials(null, null, address()), _ -> true, eventLoop(), true);
+                new Transport(
+                        new CallerCredentials(null, null, address()), _ -> true, eventLoop(), true);
         return new Call(pipeline, endpoint, bare, executor, identity);
     }
 
-    Endpoint endpoint() {
+    EndpointRules endpoint() {
         return endpoint;
     }
 

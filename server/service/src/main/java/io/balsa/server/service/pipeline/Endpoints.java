@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /// includes key-values only for a caller that may read all of them. `CollectWithPassword` verifies
 /// the password of a user with the role `root` itself.
 public final class Endpoints {
-    /// The columns are those of [Endpoint].
+    /// The columns are those of [EndpointRules].
     private static final String TABLE =
             """
             etcdserverpb.KV/Range                       USER       LOCAL   READ            READ
@@ -134,21 +134,21 @@ public final class Endpoints {
             GET /admin/metrics                          BOOTSTRAP  LOCAL   MONITORING      READ
             """;
 
-    private static final Map<String, Endpoint> BY_NAME =
+    private static final Map<String, EndpointRules> BY_NAME =
             TABLE.lines()
                     .map(Endpoints::parse)
-                    .collect(Collectors.toUnmodifiableMap(Endpoint::name, row -> row));
+                    .collect(Collectors.toUnmodifiableMap(EndpointRules::name, row -> row));
 
     private Endpoints() {}
 
-    private static Endpoint parse(String row) {
+    private static EndpointRules parse(String row) {
         var columns = row.split(" {2,}", -1);
-        return new Endpoint(
+        return new EndpointRules(
                 columns[0],
-                Endpoint.Access.valueOf(columns[1]),
-                Endpoint.Freshness.valueOf(columns[2]),
+                EndpointRules.Access.valueOf(columns[1]),
+                EndpointRules.Freshness.valueOf(columns[2]),
                 WorkClass.valueOf(columns[3]),
-                Endpoint.Audit.valueOf(columns[4]));
+                EndpointRules.Audit.valueOf(columns[4]));
     }
 
     /// The names of all endpoints, sorted.
@@ -159,7 +159,7 @@ public final class Endpoints {
     /// The row of an endpoint.
     ///
     /// @throws IllegalStateException if there is none
-    public static Endpoint named(String name) {
+    public static EndpointRules named(String name) {
         var endpoint = BY_NAME.get(name);
         if (endpoint == null) {
             throw new IllegalStateException(

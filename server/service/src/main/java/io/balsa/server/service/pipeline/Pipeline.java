@@ -40,8 +40,8 @@ import java.util.concurrent.atomic.AtomicReference;
 ///   authorizes nothing against them. The request waits for the catch-up, or fails.
 /// - A change is authorized against state at least as new as the request. Every member authorizes a
 ///   command again when it applies it. For other changes, such as membership changes, this member
-///   first catches up ([Endpoint.Freshness#LATEST]). A read is authorized again against the state
-///   that it reads.
+///   first catches up ([EndpointRules.Freshness#LATEST]). A read is authorized again against the
+///   state that it reads.
 /// - If there is a leader, a denial is confirmed with a linearizable read, because the permission
 ///   may have been granted after this member's state.
 /// - A request queues only behind requests of the same owner and work class
@@ -62,7 +62,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /// may have been applied. The audit record is written on completion, so a crash can lose the record
 /// of a write that was applied.
 public final class Pipeline {
-    /// See [Endpoint.Freshness#RECENT].
+    /// See [EndpointRules.Freshness#RECENT].
     private static final long CATCH_UP_NANOS_MAX = SECONDS.toNanos(1);
 
     /// How long a request waits for memory.
@@ -112,7 +112,7 @@ public final class Pipeline {
     }
 
     /// Starts a call and authenticates its client.
-    public Call open(Endpoint endpoint, Call.Transport transport) {
+    public Call open(EndpointRules endpoint, Call.Transport transport) {
         var executor =
                 store.tracer()
                         .inCurrentTrace(
@@ -275,17 +275,17 @@ public final class Pipeline {
 
     private CompletableFuture<?> authorize(Call call, Request<?> request) {
         var endpoint = call.endpoint();
-        if (endpoint.access() == Endpoint.Access.PUBLIC) {
+        if (endpoint.access() == EndpointRules.Access.PUBLIC) {
             return completedFuture(null);
         }
         if (!access.canDecide(endpoint, call.identity())) {
             return authorizeOnLatest(call, request, null);
         }
-        if (endpoint.freshness() == Endpoint.Freshness.RECENT) {
+        if (endpoint.freshness() == EndpointRules.Freshness.RECENT) {
             return authorizeOnRecent(call, request);
         }
         var rejection = access.rejection(endpoint, call.identity(), request.requirement());
-        if (rejection == null && endpoint.freshness() == Endpoint.Freshness.LOCAL) {
+        if (rejection == null && endpoint.freshness() == EndpointRules.Freshness.LOCAL) {
             return completedFuture(null);
         }
         return rejection != null && store.state().leader() == null

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 /// the [Pipeline] decides whether and when its action runs.
 ///
 /// @param <T> the result
-/// @param requirement the permission it needs in addition to that of its [Endpoint]
+/// @param requirement the permission it needs in addition to that of its [EndpointRules]
 /// @param work its work class; null for that of its endpoint
 /// @param units how much of the budget for `work` it holds while its action runs
 /// @param event null to log the name of its endpoint

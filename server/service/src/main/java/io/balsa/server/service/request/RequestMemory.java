@@ -38,6 +38,6 @@ public interface RequestMemory {
         ///
         /// @param endpoint the full name of a gRPC method, or an HTTP method and the actual path,
         ///   such as `GET /kv/a`
-        Classification classify(String endpoint, Credentials credentials);
+        Classification classify(String endpoint, CallerCredentials credentials);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.server.service.lease.Leases.LeaseQuota;
+import io.balsa.server.service.lease.LeaseRequests.LeaseQuota;
 import io.balsa.server.service.request.RequestFailure;
 
 import org.junit.jupiter.api.Test;

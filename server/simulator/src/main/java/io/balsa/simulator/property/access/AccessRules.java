@@ -1,7 +1,7 @@
 package io.balsa.simulator.property.access;
 
 import io.balsa.kv.store.auth.AuthChange;
-import io.balsa.kv.store.auth.Role.Permission;
+import io.balsa.kv.store.auth.AuthRole.Permission;
 import io.balsa.kv.store.model.KeyRange;
 
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.balsa.simulator.property.access;
 
-import io.balsa.kv.store.auth.Role.Permission;
+import io.balsa.kv.store.auth.AuthRole.Permission;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 

@@ -13,7 +13,7 @@ import io.balsa.kv.store.auth.AuthChange.InitTokenKey;
 import io.balsa.kv.store.auth.AuthChange.RevokePermission;
 import io.balsa.kv.store.auth.AuthChange.RevokeRole;
 import io.balsa.kv.store.auth.AuthChange.RotateTokenKey;
-import io.balsa.kv.store.auth.Role.Permission;
+import io.balsa.kv.store.auth.AuthRole.Permission;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Problem;
 
@@ -30,7 +30,7 @@ public final class AuthEdit {
     public static final int ENTRIES_MAX = 10_000;
 
     private final SortedMap<String, User> users;
-    private final SortedMap<String, Role> roles;
+    private final SortedMap<String, AuthRole> roles;
     private final long revision;
     private final TokenExtensions tokenExtensions;
     private boolean isEnabled;
@@ -78,7 +78,7 @@ public final class AuthEdit {
         if (root == null) {
             return Problem.ROOT_USER_MISSING;
         }
-        if (!root.roles().contains(Role.ROOT)) {
+        if (!root.roles().contains(AuthRole.ROOT)) {
             return Problem.ROOT_ROLE_MISSING;
         }
         // As in etcd, no token survives a time without authentication.
@@ -135,7 +135,7 @@ public final class AuthEdit {
         if (user == null) {
             return Problem.USER_NOT_FOUND;
         }
-        if (!role.equals(Role.ROOT) && !roles.containsKey(role)) {
+        if (!role.equals(AuthRole.ROOT) && !roles.containsKey(role)) {
             return Problem.ROLE_NOT_FOUND;
         }
         var more = new TreeSet<>(user.roles());
@@ -145,7 +145,7 @@ public final class AuthEdit {
     }
 
     private @Nullable Problem revokeRole(String name, String role) {
-        if (isEnabled && name.equals(AuthState.ROOT) && role.equals(Role.ROOT)) {
+        if (isEnabled && name.equals(AuthState.ROOT) && role.equals(AuthRole.ROOT)) {
             return Problem.INVALID_AUTH_MANAGEMENT;
         }
         var user = users.get(name);
@@ -170,12 +170,12 @@ public final class AuthEdit {
         if (roles.size() >= ENTRIES_MAX) {
             return Problem.TOO_MANY_USERS;
         }
-        roles.put(name, new Role(name, List.of()));
+        roles.put(name, new AuthRole(name, List.of()));
         return null;
     }
 
     private @Nullable Problem deleteRole(String name) {
-        if (isEnabled && name.equals(Role.ROOT)) {
+        if (isEnabled && name.equals(AuthRole.ROOT)) {
             return Problem.INVALID_AUTH_MANAGEMENT;
         }
         if (roles.remove(name) == null) {

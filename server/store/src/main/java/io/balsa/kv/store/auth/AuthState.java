@@ -2,8 +2,8 @@ package io.balsa.kv.store.auth;
 
 import static java.util.Collections.unmodifiableSortedMap;
 
-import io.balsa.kv.store.auth.Role.Permission;
-import io.balsa.kv.store.auth.Role.Permission.Access;
+import io.balsa.kv.store.auth.AuthRole.Permission;
+import io.balsa.kv.store.auth.AuthRole.Permission.Access;
 import io.balsa.kv.store.index.KeySet;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
@@ -33,7 +33,7 @@ public final class AuthState {
     private final Bytes tokenKey;
     private final TokenExtensions tokenExtensions;
     private final SortedMap<String, User> users;
-    private final SortedMap<String, Role> roles;
+    private final SortedMap<String, AuthRole> roles;
 
     /// Each user's merged permissions, cached on first use.
     private final Map<String, PermittedKeys> permitted = new ConcurrentHashMap<>();
@@ -48,7 +48,7 @@ public final class AuthState {
             long revision,
             Bytes tokenKey,
             SortedMap<String, User> users,
-            SortedMap<String, Role> roles) {
+            SortedMap<String, AuthRole> roles) {
         this.isEnabled = isEnabled;
         this.revision = revision;
         this.tokenKey = tokenKey;
@@ -69,10 +69,10 @@ public final class AuthState {
     /// A state from a backup. It has no [#tokenKey], because a backup must not be enough to sign
     /// tokens.
     public static AuthState of(
-            boolean isEnabled, long revision, Collection<User> users, Collection<Role> roles) {
+            boolean isEnabled, long revision, Collection<User> users, Collection<AuthRole> roles) {
         var usersByName = new TreeMap<String, User>();
         users.forEach(user -> usersByName.put(user.name(), user));
-        var rolesByName = new TreeMap<String, Role>();
+        var rolesByName = new TreeMap<String, AuthRole>();
         roles.forEach(role -> rolesByName.put(role.name(), role));
         return new AuthState(isEnabled, revision, Bytes.EMPTY, usersByName, rolesByName);
     }
@@ -130,7 +130,7 @@ public final class AuthState {
     }
 
     /// The roles, by name.
-    public SortedMap<String, Role> roles() {
+    public SortedMap<String, AuthRole> roles() {
         return roles;
     }
 
@@ -146,7 +146,7 @@ public final class AuthState {
     /// Whether the user has the role `root`.
     public boolean isRoot(String user) {
         var known = users.get(user);
-        return known != null && known.roles().contains(Role.ROOT);
+        return known != null && known.roles().contains(AuthRole.ROOT);
     }
 
     /// Whether the user may read the whole range.

@@ -2,9 +2,9 @@ package io.balsa.kv.store.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.kv.store.auth.AuthRole.Permission;
+import io.balsa.kv.store.auth.AuthRole.Permission.Access;
 import io.balsa.kv.store.auth.AuthState.TokenExpiry;
-import io.balsa.kv.store.auth.Role.Permission;
-import io.balsa.kv.store.auth.Role.Permission.Access;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 
@@ -106,14 +106,14 @@ public final class AuthStateFormat {
             }
             users.put(name, new User(name, hash, passwordRevision, roles));
         }
-        var roles = new TreeMap<String, Role>();
+        var roles = new TreeMap<String, AuthRole>();
         for (var left = count(in); left > 0; left--) {
             var name = text(in);
             var permissions = new ArrayList<Permission>();
             for (var more = count(in); more > 0; more--) {
                 permissions.add(new Permission(access(in), new KeyRange(bytes(in), bytes(in))));
             }
-            roles.put(name, new Role(name, permissions));
+            roles.put(name, new AuthRole(name, permissions));
         }
         var extensions = new ArrayList<TokenExpiry>();
         for (var left = count(in); left > 0; left--) {

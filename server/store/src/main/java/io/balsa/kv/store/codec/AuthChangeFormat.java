@@ -14,7 +14,7 @@ import io.balsa.kv.store.auth.AuthChange.InitTokenKey;
 import io.balsa.kv.store.auth.AuthChange.RevokePermission;
 import io.balsa.kv.store.auth.AuthChange.RevokeRole;
 import io.balsa.kv.store.auth.AuthChange.RotateTokenKey;
-import io.balsa.kv.store.auth.Role.Permission;
+import io.balsa.kv.store.auth.AuthRole.Permission;
 import io.balsa.kv.store.codec.CommandFormat.CommandWriter;
 import io.balsa.kv.store.codec.CommandReader.MalformedCommandException;
 import io.balsa.kv.store.model.Bytes;

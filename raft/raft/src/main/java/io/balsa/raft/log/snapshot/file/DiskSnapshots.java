@@ -6,7 +6,7 @@ import io.balsa.raft.log.disk.GrowingFile;
 import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.log.disk.QuarantinedFiles;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
-import io.balsa.raft.log.snapshot.SnapshotFile;
+import io.balsa.raft.log.snapshot.OpenSnapshot;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotRules;
 import io.balsa.raft.log.snapshot.SnapshotStore;
@@ -214,14 +214,14 @@ public final class DiskSnapshots implements SnapshotStore {
     }
 
     @Override
-    public @Nullable SnapshotFile open() throws IOException {
+    public @Nullable OpenSnapshot open() throws IOException {
         synchronized (lock) {
             return latest.isEmpty() ? null : open(latest);
         }
     }
 
     @Override
-    public @Nullable SnapshotFile openAfter(long index) throws IOException {
+    public @Nullable OpenSnapshot openAfter(long index) throws IOException {
         synchronized (lock) {
             var deltas = new ArrayList<>(merged);
             deltas.addAll(latest.subList(Math.min(1, latest.size()), latest.size()));
@@ -241,7 +241,7 @@ public final class DiskSnapshots implements SnapshotStore {
         }
     }
 
-    private SnapshotFile open(List<Finished> files) throws IOException {
+    private OpenSnapshot open(List<Finished> files) throws IOException {
         return StoredSnapshot.open(disk, files.stream().map(Finished::name).toList());
     }
 
@@ -480,7 +480,7 @@ public final class DiskSnapshots implements SnapshotStore {
 
     /// Finished files on a [Disk], open for reading as one content: a base and the deltas after it,
     /// or deltas alone.
-    static final class StoredSnapshot implements SnapshotFile {
+    static final class StoredSnapshot implements OpenSnapshot {
         private final List<SnapshotPart> parts;
         private final SnapshotId id;
 

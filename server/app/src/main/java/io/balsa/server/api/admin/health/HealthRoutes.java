@@ -19,8 +19,8 @@ import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
 import io.balsa.server.net.http.RoleNames;
 import io.balsa.server.service.health.ClusterEvents;
-import io.balsa.server.service.health.Readiness;
-import io.balsa.server.service.health.Readiness.CheckResults;
+import io.balsa.server.service.health.ReadinessProbe;
+import io.balsa.server.service.health.ReadinessProbe.CheckResults;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.request.FailureCauses;
@@ -187,7 +187,7 @@ public record HealthRoutes(Member member, boolean showsDetails) {
         return member.readiness().probe().thenApply(report -> render(report, unready));
     }
 
-    private HttpResponse render(Readiness.Report report, int unready) {
+    private HttpResponse render(ReadinessProbe.Report report, int unready) {
         return Json.response(
                 report.isReady() ? 200 : unready,
                 body -> {
@@ -248,11 +248,11 @@ public record HealthRoutes(Member member, boolean showsDetails) {
                 });
     }
 
-    /// `grpc.health.v1`, which reports the periodic check of [Readiness].
+    /// `grpc.health.v1`, which reports the periodic check of [ReadinessProbe].
     public static final class GrpcHealth {
         private GrpcHealth() {}
 
-        public static BindableService of(Readiness readiness) {
+        public static BindableService of(ReadinessProbe readiness) {
             var health = new HealthStatusManager();
             readiness.listen(isReady ->
                     health.setStatus(

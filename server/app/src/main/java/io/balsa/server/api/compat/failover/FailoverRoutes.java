@@ -28,8 +28,8 @@ import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
 import io.balsa.server.net.http.Json.JsonFields;
-import io.balsa.server.net.http.LocalMember;
 import io.balsa.server.net.http.MemberIds;
+import io.balsa.server.net.http.OwnAddresses;
 import io.balsa.server.net.http.RoleNames;
 import io.balsa.server.service.membership.ClusterAdmin.ClusterChange;
 import io.balsa.server.service.membership.ClusterAdmin.ClusterChange.AddLearner;
@@ -61,7 +61,7 @@ public final class FailoverRoutes {
             HttpApi api,
             StoreRequests requests,
             MembershipRequests changes,
-            LocalMember self,
+            OwnAddresses self,
             HttpHandler metrics) {
         var admin = new FailoverAdmin(changes, self);
         api.withErrors(FailoverRoutes::response)
@@ -76,7 +76,7 @@ public final class FailoverRoutes {
 
     /// `POST /admin/…`: changes the cluster. The response is `{"Ok":null}` when the change is
     /// complete.
-    record FailoverAdmin(MembershipRequests changes, LocalMember self) {
+    record FailoverAdmin(MembershipRequests changes, OwnAddresses self) {
 
         /// Bootstraps a single-member cluster. The body is ignored.
         Request<HttpResponse> init(HttpRequest request) {
@@ -159,7 +159,7 @@ public final class FailoverRoutes {
     /// `kv` contains the first textual key-values, up to a size limit, if the client may read all
     /// keys and the member has caught up since it started. `kv_truncated` says whether there are
     /// more.
-    record FailoverState(ReplicatedStore store, LocalMember self) implements HttpApi.Route {
+    record FailoverState(ReplicatedStore store, OwnAddresses self) implements HttpApi.Route {
         private static final int KEYS_MAX = 1_000;
         private static final int BYTES_MAX = 1 << 20;
 

@@ -29,8 +29,8 @@ import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
 import io.balsa.server.net.http.Json.JsonFields;
-import io.balsa.server.net.http.LocalMember;
 import io.balsa.server.net.http.MemberIds;
+import io.balsa.server.net.http.OwnAddresses;
 import io.balsa.server.service.membership.ClusterAdmin.ClusterChange;
 import io.balsa.server.service.membership.ClusterAdmin.ClusterChange.AddLearner;
 import io.balsa.server.service.pipeline.MembershipRequests;
@@ -55,7 +55,7 @@ public final class OpenraftRoutes {
     ///
     /// @param self the addresses of this member
     public static void addTo(
-            HttpApi api, StoreRequests requests, MembershipRequests changes, LocalMember self) {
+            HttpApi api, StoreRequests requests, MembershipRequests changes, OwnAddresses self) {
         var versioned = new OpenraftRead(requests, Consistency.LINEARIZABLE, Form.VERSIONED);
         var admin = new OpenraftAdmin(changes, self);
         api.withErrors(new OpenraftErrors(requests.store()::state))
@@ -74,7 +74,7 @@ public final class OpenraftRoutes {
 
     /// `POST /init`, `/add-learner` and `/change-membership`, each with the older and the newer
     /// form of the body.
-    record OpenraftAdmin(MembershipRequests changes, LocalMember self) {
+    record OpenraftAdmin(MembershipRequests changes, OwnAddresses self) {
         private static final String FIRST_MEMBERS =
                 "the initial members must have the form [[1,\"host:port\"],[2,\"host:port\"]]";
 

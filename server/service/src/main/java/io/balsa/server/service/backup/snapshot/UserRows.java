@@ -6,9 +6,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.kv.store.auth.AuthRole;
+import io.balsa.kv.store.auth.AuthRole.Permission;
 import io.balsa.kv.store.auth.AuthState;
-import io.balsa.kv.store.auth.Role;
-import io.balsa.kv.store.auth.Role.Permission;
 import io.balsa.kv.store.auth.User;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.server.service.backup.snapshot.BoltWriter.EntryConsumer;
@@ -91,14 +91,14 @@ record UserRows(AuthState state) {
                                     revision,
                                     new TreeSet<>(row.getRolesList())));
                 });
-        var roles = new ArrayList<Role>();
+        var roles = new ArrayList<AuthRole>();
         database.forEach(ROLES, (_, value) -> roles.add(role(value)));
         return users.isEmpty() && roles.isEmpty()
                 ? AuthState.EMPTY
                 : AuthState.of(settings[0] == 1, revision, users, roles);
     }
 
-    private static Role role(byte[] value) throws IOException {
+    private static AuthRole role(byte[] value) throws IOException {
         var row = io.balsa.wire.etcd.Role.parseFrom(value);
         var permissions = new ArrayList<Permission>();
         for (var each : row.getKeyPermissionList()) {
@@ -112,7 +112,7 @@ record UserRows(AuthState state) {
                             ByteStrings.bytes(each.getRangeEnd()));
             permissions.add(new Permission(Permission.KINDS.get(kind), keys));
         }
-        return new Role(row.getName().toStringUtf8(), permissions);
+        return new AuthRole(row.getName().toStringUtf8(), permissions);
     }
 
     /// Rejects rows that [#read] would restore as different users, or with authentication disabled.
@@ -125,7 +125,7 @@ record UserRows(AuthState state) {
                     checkName("user", key, user.getName());
                     hasRoot[0] |=
                             user.getName().toStringUtf8().equals(AuthState.ROOT)
-                                    && user.getRolesList().contains(Role.ROOT);
+                                    && user.getRolesList().contains(AuthRole.ROOT);
                 });
         database.forEach(
                 ROLES,

@@ -2,7 +2,7 @@ package io.balsa.server.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.server.process.AdminToken.TokenFile.UnusableException;
+import io.balsa.server.process.ReloadingAdminToken.TokenFile.UnusableException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,11 +25,11 @@ import java.util.regex.Pattern;
 ///
 /// The file is polled, and new content takes effect once two consecutive polls have seen it. If the
 /// file is missing or invalid, that is logged once and the old token stays valid.
-public final class AdminToken implements AutoCloseable {
+public final class ReloadingAdminToken implements AutoCloseable {
     /// The polling interval. A change takes effect within two polls.
     public static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    private static final Logger LOG = LoggerFactory.getLogger(AdminToken.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ReloadingAdminToken.class);
 
     private final TokenFile file;
     private final ScheduledExecutorService watch;
@@ -37,7 +37,7 @@ public final class AdminToken implements AutoCloseable {
     private @Nullable String seen;
     private @Nullable String lastWarning;
 
-    private AdminToken(TokenFile file, String text) {
+    private ReloadingAdminToken(TokenFile file, String text) {
         this.file = file;
         this.text = text;
         // Its thread starts with its first task.
@@ -49,12 +49,12 @@ public final class AdminToken implements AutoCloseable {
     /// Reads `file`, and then polls it every [#POLL_INTERVAL].
     ///
     /// @throws UnusableException if it contains no valid token
-    public static AdminToken open(TokenFile file) throws UnusableException {
+    public static ReloadingAdminToken open(TokenFile file) throws UnusableException {
         return open(file, POLL_INTERVAL);
     }
 
     /// Reads `file`, and then polls it at the given interval.
-    static AdminToken open(TokenFile file, Duration interval) throws UnusableException {
+    static ReloadingAdminToken open(TokenFile file, Duration interval) throws UnusableException {
         var token = unwatched(file);
         var _ =
                 token.watch.scheduleWithFixedDelay(
@@ -63,8 +63,8 @@ public final class AdminToken implements AutoCloseable {
     }
 
     /// Reads `file` without polling it. The caller must call [#poll].
-    static AdminToken unwatched(TokenFile file) throws UnusableException {
-        return new AdminToken(file, file.read());
+    static ReloadingAdminToken unwatched(TokenFile file) throws UnusableException {
+        return new ReloadingAdminToken(file, file.read());
     }
 
     /// Whether this is the current token. Runs in constant time, to prevent timing attacks.

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 ///
 /// Concurrent callers share one check. `grpc.health.v1` reports the result of a separate periodic
 /// check.
-public final class Readiness {
+public final class ReadinessProbe {
     private static final long POLL_NANOS = MILLISECONDS.toNanos(250);
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -34,7 +34,7 @@ public final class Readiness {
     private Consumer<Boolean> listener = _ -> {};
     private boolean hasEnded;
 
-    public Readiness(ReplicatedStore store, ServiceRuntime runtime) {
+    public ReadinessProbe(ReplicatedStore store, ServiceRuntime runtime) {
         this.store = store;
         this.runtime = runtime;
     }

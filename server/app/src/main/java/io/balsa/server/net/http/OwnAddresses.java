@@ -9,5 +9,5 @@ import java.util.function.Supplier;
 ///
 /// @param peerAddress its peer address
 /// @param clientAddress supplies its client address, once the port is listening
-public record LocalMember(
+public record OwnAddresses(
         MemberId id, String cluster, Address peerAddress, Supplier<Address> clientAddress) {}

@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// request is idempotent.
 ///
 /// Confined to one thread.
-final class RevisionWriter {
+final class ReplayWriter {
     /// With its leases, a batch stays below the smallest limit for the size of a request.
     private static final int BATCH_BYTES = 256 << 10;
 
@@ -50,7 +50,7 @@ final class RevisionWriter {
     private boolean isCompacted;
 
     /// @param written the revision of the new cluster
-    RevisionWriter(EtcdConnection target, CopiedLeases leases, long written) {
+    ReplayWriter(EtcdConnection target, CopiedLeases leases, long written) {
         this.target = target;
         this.leases = leases;
         this.written = written;

@@ -28,14 +28,14 @@ import java.util.zip.CRC32C;
 /// that region, and its last entry is [Ballot#UNKNOWN].
 ///
 /// The states are saved in a file while the journal is replaced, so a crash does not lose them.
-final class Salvage implements IntactEntries.Visitor {
+final class JournalSalvage implements IntactEntries.Visitor {
     private static final String FILE = "salvage";
     private static final String UNFINISHED_FILE = "salvage.new";
 
     private final Map<Long, GroupState> states = new TreeMap<>();
     private final Set<Long> afterLastGap = new HashSet<>();
 
-    private Salvage() {}
+    private JournalSalvage() {}
 
     /// Whether a crash has interrupted [#replace], which must then be repeated.
     static boolean isInterrupted(Disk disk) throws IOException {
@@ -44,10 +44,10 @@ final class Salvage implements IntactEntries.Visitor {
 
     /// Quarantines the journal on `disk`, and creates the new one.
     static void replace(Disk disk, int segmentBytes) throws IOException {
-        disk.delete(Cleaner.RESERVE); // The disk may be full.
+        disk.delete(JournalCleaner.RESERVE); // The disk may be full.
         var records = load(disk);
         if (records == null) {
-            var salvage = new Salvage();
+            var salvage = new JournalSalvage();
             IntactEntries.scan(disk, salvage);
             records = salvage.records();
             save(disk, records);

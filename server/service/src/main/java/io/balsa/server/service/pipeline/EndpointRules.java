@@ -7,7 +7,7 @@ import io.balsa.server.service.admission.WorkClass;
 /// @param name the full gRPC method name, or the HTTP method and pattern, as in `GET /kv/{key}`
 /// @param work the default work class of its requests
 /// @param audit how its requests are audited, unless a request says whether it writes
-public record Endpoint(
+public record EndpointRules(
         String name, Access access, Freshness freshness, WorkClass work, Audit audit) {
 
     /// Who may call an endpoint.

@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 /// closed, even if a newer snapshot has replaced it.
 ///
 /// Several may be open at once, also for the same snapshot. Each is not thread-safe.
-public interface SnapshotFile extends AutoCloseable {
+public interface OpenSnapshot extends AutoCloseable {
     /// The entry and the membership of the snapshot.
     SnapshotMetadata metadata();
 

@@ -8,10 +8,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /// Reads and writes JSON.
-public final class Json {
+public final class OutputJson {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
-    private Json() {}
+    private OutputJson() {}
 
     public static ObjectNode object() {
         return MAPPER.createObjectNode();

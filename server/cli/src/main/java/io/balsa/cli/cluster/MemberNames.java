@@ -12,10 +12,10 @@ import picocli.CommandLine.TypeConversionException;
 import java.util.List;
 
 /// Resolves the members on a command line, which are given by id or by name.
-final class MemberIds {
+final class MemberNames {
     static final String LABEL = "ID|NAME";
 
-    private MemberIds() {}
+    private MemberNames() {}
 
     /// @throws CommandLineFailure unless each name is that of exactly one member
     static List<Long> of(CommandLineClient client, List<String> members) {

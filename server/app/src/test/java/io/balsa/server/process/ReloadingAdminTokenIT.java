@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.server.TestMembers;
-import io.balsa.server.process.AdminToken.TokenFile;
+import io.balsa.server.process.ReloadingAdminToken.TokenFile;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /// A token that is replaced while a member runs.
-class AdminTokenIT {
+class ReloadingAdminTokenIT {
     private static final String FIRST = "first-0123456789abcdef";
     private static final String SECOND = "second-0123456789abcdef";
 
@@ -31,7 +31,7 @@ class AdminTokenIT {
 
     @Test
     void reloadsATokenOnceItIsStable() throws Exception {
-        try (var token = AdminToken.unwatched(new TokenFile(file))) {
+        try (var token = ReloadingAdminToken.unwatched(new TokenFile(file))) {
             Files.writeString(file, SECOND);
             token.poll();
             assertThat(token.matches(FIRST)).isTrue();
@@ -42,7 +42,7 @@ class AdminTokenIT {
 
     @Test
     void keepsTheOldTokenIfTheFileIsMissingOrInvalid() throws Exception {
-        try (var token = AdminToken.unwatched(new TokenFile(file))) {
+        try (var token = ReloadingAdminToken.unwatched(new TokenFile(file))) {
             Files.writeString(file, "");
             token.poll();
             token.poll();
@@ -62,7 +62,7 @@ class AdminTokenIT {
 
     @Test
     void pollsTheFileAutomatically() throws Exception {
-        try (var token = AdminToken.open(new TokenFile(file), Duration.ofMillis(5))) {
+        try (var token = ReloadingAdminToken.open(new TokenFile(file), Duration.ofMillis(5))) {
             Files.writeString(file, SECOND);
 
             TestMembers.await(() -> token.matches(SECOND));

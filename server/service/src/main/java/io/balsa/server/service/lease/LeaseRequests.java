@@ -48,7 +48,7 @@ import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /// Creates lease requests for all APIs. Every member accepts every request.
-public final class Leases {
+public final class LeaseRequests {
     /// As in etcd: 285 years.
     private static final long TTL_MILLIS_MAX = 9_000_000_000_000L;
 
@@ -96,7 +96,7 @@ public final class Leases {
         }
     }
 
-    private Leases(
+    private LeaseRequests(
             StoreRequests requests, LeaseClock clock, long electionNanos, ServiceRuntime runtime) {
         this.requests = requests;
         this.store = requests.store();
@@ -114,10 +114,10 @@ public final class Leases {
     }
 
     /// Starts serving leases and revoking expired ones.
-    public static Leases start(
+    public static LeaseRequests start(
             StoreRequests requests, LeaseClock clock, long electionNanos, ServiceRuntime runtime) {
         LeaseExpiryTask.start(requests.store(), clock, runtime.scheduler());
-        return new Leases(requests, clock, electionNanos, runtime);
+        return new LeaseRequests(requests, clock, electionNanos, runtime);
     }
 
     /// Shorter TTLs are raised to this. It is enough for an election and a renewal, as in etcd.

@@ -40,7 +40,7 @@ import java.util.function.Consumer;
 /// to their watches.
 ///
 /// A member responds to create requests in order, and names the watcher's id in that response.
-final class WatchStream {
+final class WatchConnection {
     private static final Metadata.Key<String> REQUIRE_LEADER =
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -95,7 +95,7 @@ final class WatchStream {
         }
     }
 
-    WatchStream(WatchMultiplexer multiplexer, Channel member, Endpoint endpoint) {
+    WatchConnection(WatchMultiplexer multiplexer, Channel member, Endpoint endpoint) {
         this.multiplexer = multiplexer;
         this.callContext = multiplexer.callContext();
         this.executor = multiplexer.executor();

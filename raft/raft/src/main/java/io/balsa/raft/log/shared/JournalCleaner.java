@@ -26,7 +26,7 @@ import java.util.List;
 /// A pass needs space before it frees any. The *reserve* is a file that holds this space. It is
 /// deleted when a pass or a deletion finds the disk full, and groups cannot write until it exists
 /// again.
-final class Cleaner {
+final class JournalCleaner {
     static final String RESERVE = "reserve";
 
     /// One segment for entries that are all live, and one for the states.
@@ -53,7 +53,7 @@ final class Cleaner {
 
     private long through;
 
-    Cleaner(Disk disk, Journal journal, int segmentBytes) throws IOException {
+    JournalCleaner(Disk disk, Journal journal, int segmentBytes) throws IOException {
         this.disk = disk;
         this.journal = journal;
         this.segmentBytes = segmentBytes;

@@ -4,14 +4,14 @@ import java.util.Map;
 import java.util.Set;
 
 /// One run of a member, from its start until it stops, in this JVM or in a process of its own.
-interface RunningMember {
+interface StartedMember {
     /// Starts a member in this JVM if it can run here, and otherwise in a process.
     ///
     /// @param settings by configuration key
     /// @throws IllegalStateException if it cannot start; the message says why
-    static RunningMember start(Map<String, String> settings) {
+    static StartedMember start(Map<String, String> settings) {
         return ServerJava.find()
-                .<RunningMember>map(java -> ProcessMember.start(java, settings))
+                .<StartedMember>map(java -> ProcessMember.start(java, settings))
                 .orElseGet(() -> LocalMember.start(settings));
     }
 

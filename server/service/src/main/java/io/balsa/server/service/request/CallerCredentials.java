@@ -12,23 +12,23 @@ import javax.net.ssl.SSLSession;
 /// @param token without a `Bearer` prefix; null if the request has none
 /// @param session null without TLS
 /// @param address of the client; null if unknown
-public record Credentials(
+public record CallerCredentials(
         @Nullable String token, @Nullable SSLSession session, @Nullable SocketAddress address) {
     private static final String SCHEME = "Bearer ";
 
     /// Credentials whose token is the value of a header, with or without a `Bearer` prefix.
-    public static Credentials ofHeader(
+    public static CallerCredentials ofHeader(
             @Nullable String header,
             @Nullable SSLSession session,
             @Nullable SocketAddress address) {
-        return new Credentials(withoutScheme(header), session, address);
+        return new CallerCredentials(withoutScheme(header), session, address);
     }
 
     /// The credentials of an HTTP request. The token is in the header `authorization`, else
     /// `grpc-metadata-token`, else `grpc-metadata-authorization`.
     ///
     /// @param headers of an HTTP request, by lower-case name
-    public static Credentials of(
+    public static CallerCredentials of(
             Map<String, String> headers,
             @Nullable SSLSession session,
             @Nullable SocketAddress address) {

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /// A role.
 ///
 /// @param permissions at most one per key range, in key order
-public record Role(String name, List<Permission> permissions) {
+public record AuthRole(String name, List<Permission> permissions) {
     /// The role that permits everything. It does not have to be created.
     public static final String ROOT = "root";
 
@@ -18,19 +18,19 @@ public record Role(String name, List<Permission> permissions) {
                     Permission::keys,
                     Comparator.comparing(KeyRange::key).thenComparing(KeyRange::end));
 
-    public Role {
+    public AuthRole {
         permissions = permissions.stream().sorted(BY_KEYS).toList();
     }
 
     /// A copy with the permission, replacing any for the same key range.
-    Role with(Permission permission) {
+    AuthRole with(Permission permission) {
         var others = without(permission.keys()).permissions.stream();
-        return new Role(name, Stream.concat(others, Stream.of(permission)).toList());
+        return new AuthRole(name, Stream.concat(others, Stream.of(permission)).toList());
     }
 
     /// A copy without the permission for exactly this key range.
-    Role without(KeyRange keys) {
-        return new Role(
+    AuthRole without(KeyRange keys) {
+        return new AuthRole(
                 name, permissions.stream().filter(each -> !each.keys().equals(keys)).toList());
     }
 
