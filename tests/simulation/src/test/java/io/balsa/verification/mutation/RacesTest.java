@@ -49,7 +49,7 @@ class RacesTest {
                 .as(race.name())
                 .containsAnyOf("test has hung", "java.lang.AssertionError")
                 .contains("The following interleaving leads to the error") // Not just a timeout.
-                .doesNotContain("bug in Lincheck");
+                .doesNotContain("bug in Lincheck", "NullPointerException");
     }
 
     private static PlantedBug raceOf(Scenario scenario) {

@@ -5,6 +5,7 @@ import io.balsa.server.service.watch.WatchRaces;
 
 import org.jetbrains.lincheck.Lincheck;
 import org.jetbrains.lincheck.LincheckSettings;
+import org.slf4j.LoggerFactory;
 
 import java.util.List;
 import java.util.concurrent.Future;
@@ -52,6 +53,8 @@ public final class RaceCheck {
     /// The arguments are the scenario, and the number of interleavings.
     public static void main(String[] arguments) {
         var scenario = Scenario.valueOf(arguments[0]);
+        // Under instrumentation, this would take so long that it counts as a hang.
+        var _ = LoggerFactory.getILoggerFactory();
         // By default, a loop of over ten iterations counts as spinning, and ends the exploration.
         // Only the lane of the inbox does spin.
         var iterations = scenario == Scenario.INBOX ? 10 : 1_000;

@@ -16,6 +16,7 @@ import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.PendingRequest;
+import io.balsa.raft.node.hosting.Budget;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.runtime.ThreadRuntime;
@@ -43,7 +44,12 @@ public final class LaneRaces {
     private final CheckedLane lane = new CheckedLane();
     private final AtomicReference<Runnable> wakeLoop = new AtomicReference<>(() -> {});
     private final Inbox<Integer> inbox =
-            new Inbox<>(NodeLimits.DEFAULT, metrics, () -> false, () -> wakeLoop.get().run(), null);
+            new Inbox<>(
+                    NodeLimits.DEFAULT,
+                    metrics,
+                    () -> false,
+                    () -> wakeLoop.get().run(),
+                    new Budget(Long.MAX_VALUE).openAccount());
 
     /// The loop takes every request.
     public void inbox() {
