@@ -26,8 +26,7 @@ import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
-/// The state of a member under Balsa's own names. To add a metric, add a line here, and one to
-/// docs/operate/metrics.md.
+/// The state of a member under Balsa's own names. To add a metric, add a line here.
 record MemberMetrics(Member member, StoreUsage usage, SnapshotChain snapshot) {
     private static final List<String> ROLES =
             List.of("Leader", "Follower", "PreCandidate", "Candidate", "Learner", "Removed");
