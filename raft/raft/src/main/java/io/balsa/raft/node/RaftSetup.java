@@ -197,11 +197,6 @@ public record RaftSetup<R>(
         return with(nodeLimits, options, snapshots, environment, machine);
     }
 
-    /// Returns a copy with a different environment.
-    public RaftSetup<R> withEnvironment(Environment environment) {
-        return with(nodeLimits, options, snapshots, environment, machine);
-    }
-
     /// Returns a copy with a different runtime.
     public RaftSetup<R> on(NodeRuntime runtime) {
         return with(nodeLimits, options, snapshots, environment.on(runtime), machine);

@@ -25,11 +25,6 @@ public record SnapshotOptions(
         return new SnapshotOptions(policy, merges, limits);
     }
 
-    /// Returns a copy with a different merge policy.
-    public SnapshotOptions withMerges(MergePolicy merges) {
-        return new SnapshotOptions(policy, merges, transfer);
-    }
-
     /// Decides when a member merges the deltas of its latest snapshot into a new base. The
     /// thresholds are checked after each snapshot, in this order.
     ///

@@ -39,10 +39,4 @@ public record RaftCounters(Map<RaftCounter, Long> counts, SortedMap<String, Long
     public long diskWrites() {
         return of(RaftCounter.DISK_WRITES);
     }
-
-    /// The number of written entries. Divided by `diskWrites`, it shows how well writes are
-    /// batched.
-    public long diskEntries() {
-        return of(RaftCounter.ENTRIES_APPENDED);
-    }
 }
