@@ -1,5 +1,6 @@
 package io.balsa.tls;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
@@ -34,11 +35,13 @@ final class CapturedLog extends AppenderBase<ILoggingEvent>
     @Override
     public void beforeEach(ExtensionContext context) {
         start();
+        logger.setLevel(Level.INFO);
         logger.addAppender(this);
     }
 
     @Override
     public void afterEach(ExtensionContext context) {
         logger.detachAppender(this);
+        logger.setLevel(null);
     }
 }
