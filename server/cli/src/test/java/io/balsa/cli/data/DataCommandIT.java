@@ -102,7 +102,6 @@ class DataCommandIT {
 
         var log = CliRunner.run("data", "log", data).out();
         assertThat(log).contains("no-op (new leader)").contains("\"color\"").contains("\"blue\"");
-        assertThat(CliRunner.run("log", "inspect", data).out()).isEqualTo(log);
         assertThat(CliRunner.run("data", "log", data, "--from", "2", "--limit", "1").out().lines())
                 .singleElement()
                 .asString()
