@@ -161,7 +161,12 @@ class TransferTest {
         }
         group.pass(3 * SECOND);
         awaitSuccess();
-        assertThat(group.sentBytes("")).isLessThan(BYTES + 3_200 + 3L * LIMITS.windowBytes());
+        // A restart keeps the whole blocks of a snapshot file, and this one is smaller than a
+        // block.
+        var repeated = fault == Fault.RECEIVER_RESTARTS ? group.sentBytes(SNAPSHOT) - BYTES : 0;
+        assertThat(repeated).isLessThanOrEqualTo(BYTES);
+        assertThat(group.sentBytes("") - repeated)
+                .isLessThan(BYTES + 3_200 + 3L * LIMITS.windowBytes());
         return !hit.isEmpty();
     }
 
