@@ -55,7 +55,7 @@ class CounterIT {
     @Test
     void isShort() throws IOException {
         var lines = 0L;
-        try (var files = Files.walk(Path.of("src/main/java"))) {
+        try (var files = Files.walk(Path.of("src/main/java/io/balsa/examples/counter"))) {
             for (var file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
                 lines += Files.readAllLines(file).size();
             }
