@@ -77,7 +77,7 @@ class HttpRoutesTest {
         var response = HttpResponse.error(400, "no \"key\" in a\\b\n");
 
         assertThat(StandardCharsets.UTF_8.decode(response.body()).toString())
-                .isEqualTo("{\"error\":\"no \\\"key\\\" in a\\\\b\\u000a\"}");
+                .isEqualTo("{\"error\":\"no \\\"key\\\" in a\\\\b\\n\"}");
     }
 
     private String dispatch(HttpMethod method, String target) {
