@@ -91,7 +91,7 @@ class KeyValueBugsTest {
         BUGS.assertFound(
                 PlantedBug.inFile(
                         "a write is applied again after its evicted session was opened again",
-                        STORE + "session/OwnerSessions.java",
+                        "raft/raft/src/main/java/io/balsa/raft/node/session/SessionTable.java",
                         new Change("serial.seenRevision() < before.revision()", "false")),
                 ExactlyOnce.class);
     }
