@@ -208,6 +208,7 @@ final class GroupScheduler {
             } finally {
                 running.unlock();
             }
+            lane.wake(); // Its timer would keep the replica in memory.
         }
     }
 }

@@ -239,7 +239,7 @@ final class Replica<R> implements Hosting.Owner {
     private final class GroupRuntime implements NodeRuntime {
         @Override
         public long now() {
-            return shared.runtime().now();
+            return shared.threads().now();
         }
 
         /// The disk lane only queues writes for the shared log. Log events on the other lanes,
@@ -248,7 +248,7 @@ final class Replica<R> implements Hosting.Owner {
         public Lane lane(String name, Runnable task) {
             return name.equals("disk")
                     ? shared.scheduler().lane(task, () -> false)
-                    : shared.runtime().lane(name, () -> runForGroup(task));
+                    : shared.threads().lane(name, () -> runForGroup(task));
         }
 
         private void runForGroup(Runnable task) {
@@ -270,12 +270,12 @@ final class Replica<R> implements Hosting.Owner {
 
         @Override
         public void callBack(Runnable completion) {
-            shared.runtime().callBack(completion);
+            shared.threads().callBack(completion);
         }
 
         @Override
         public void execute(Runnable code) {
-            shared.runtime().execute(() -> runForGroup(code));
+            shared.threads().execute(() -> runForGroup(code));
         }
     }
 

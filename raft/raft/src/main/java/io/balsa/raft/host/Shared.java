@@ -9,10 +9,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /// What the replicas of a host share.
 ///
+/// @param runtime for the host's own lanes; it stops the host if one of them fails
+/// @param threads for the lanes of replicas, which come and go, and fail alone
 /// @param link the link between hosts, which carries the messages of all groups
 /// @param leaders the number of replicas that lead their group
 record Shared(
         NodeRuntime runtime,
+        NodeRuntime threads,
         GroupScheduler scheduler,
         PeerTransport.Link link,
         Peers peers,
@@ -32,6 +35,7 @@ record Shared(
                         scheduler::lingerNanos);
         return new Shared(
                 runtime,
+                setup.environment().runtime(),
                 scheduler,
                 link,
                 peers,

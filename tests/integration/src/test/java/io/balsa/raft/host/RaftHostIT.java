@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
@@ -139,6 +141,30 @@ class RaftHostIT {
         var member = host(3).node(group).orElseThrow().state().member();
         assertThat(member).isEqualTo(id(1_000_003));
         assertThat(RaftHost.hostOf(member)).isEqualTo(id(3));
+    }
+
+    @Test
+    void aHostKeepsNothingOfADeletedReplica() throws Exception {
+        var machines = new LinkedBlockingQueue<WeakReference<Counter>>();
+        var host =
+                openAlone(group -> {
+                    var machine = new Counter();
+                    machines.add(new WeakReference<>(machine));
+                    return machine;
+                });
+        var group = new GroupId(1);
+        host.create(group, Set.of(id(1))).get(30, SECONDS);
+        increment(1, group);
+
+        host.delete(group).get(30, SECONDS);
+
+        var machine = machines.remove();
+        Polling.until(
+                "the collection of the state machine",
+                () -> {
+                    System.gc();
+                    return machine.refersTo(null);
+                });
     }
 
     @Test

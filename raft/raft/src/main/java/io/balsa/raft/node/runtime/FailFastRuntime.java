@@ -9,6 +9,8 @@ import java.util.function.Consumer;
 /// A [NodeRuntime] that passes everything that a lane throws to `onFailure`, and never runs that
 /// lane again. Otherwise a member that has lost a lane would look alive but do only part of its
 /// work.
+///
+/// It remembers each of its lanes, so it is for an owner that has a fixed number of them.
 public final class FailFastRuntime implements NodeRuntime {
     private final NodeRuntime runtime;
     private final Consumer<Throwable> onFailure;
