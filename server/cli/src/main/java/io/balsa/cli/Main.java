@@ -1,6 +1,7 @@
 package io.balsa.cli;
 
 import io.balsa.cli.help.VersionCommand;
+import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
@@ -12,6 +13,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.RunLast;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -129,10 +132,19 @@ public final class Main {
         sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Commands::list);
         main.getCommandSpec().usageMessage().sectionMap(sections);
         return main.setCaseInsensitiveEnumValuesAllowed(true)
+                .setExecutionStrategy(Main::run)
                 .setParameterExceptionHandler(
                         (failure, arguments) -> explainUsage(failure, List.of(arguments)))
                 .setExecutionExceptionHandler(
                         (failure, command, line) -> explain(failure, command, line.originalArgs()));
+    }
+
+    private static int run(ParseResult parsed) {
+        try {
+            return new RunLast().execute(parsed);
+        } finally {
+            ClientCommandOptions.close(parsed.asCommandLineList().getLast().getCommandSpec());
+        }
     }
 
     /// Prints the usage error and how to get help. The full help would bury the message.

@@ -17,9 +17,8 @@ import java.util.List;
 public final class AlarmCommand {
     @Command(name = "list", description = "Lists the raised alarms.")
     void list(@Mixin ClientCommandOptions options) {
-        try (var client = options.openClient()) {
-            print(client.maintenance("reading", AsyncMaintenance::alarms), options);
-        }
+        var client = options.client();
+        print(client.maintenance("reading", AsyncMaintenance::alarms), options);
     }
 
     @Command(
@@ -29,16 +28,15 @@ public final class AlarmCommand {
                 "Exits with 1, and lists them, if their cause persists."
             })
     void disarm(@Mixin ClientCommandOptions options) {
-        try (var client = options.openClient()) {
-            for (var alarm : client.maintenance("reading", AsyncMaintenance::alarms)) {
-                client.maintenance("disarming", maintenance -> maintenance.disarm(alarm));
-            }
-            var remaining = client.maintenance("reading", AsyncMaintenance::alarms);
-            print(remaining, options);
-            if (!remaining.isEmpty()) {
-                throw CommandLineFailure.failed("an alarm stays raised while its cause persists")
-                        .hint("'balsa status' shows the cause, and what to do.");
-            }
+        var client = options.client();
+        for (var alarm : client.maintenance("reading", AsyncMaintenance::alarms)) {
+            client.maintenance("disarming", maintenance -> maintenance.disarm(alarm));
+        }
+        var remaining = client.maintenance("reading", AsyncMaintenance::alarms);
+        print(remaining, options);
+        if (!remaining.isEmpty()) {
+            throw CommandLineFailure.failed("an alarm stays raised while its cause persists")
+                    .hint("'balsa status' shows the cause, and what to do.");
         }
     }
 

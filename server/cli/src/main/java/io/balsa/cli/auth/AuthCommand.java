@@ -60,12 +60,11 @@ public final class AuthCommand {
 
     @Command(name = "status", description = "Shows whether authentication is enabled.")
     void status(@Mixin ClientCommandOptions options) {
-        try (var client = options.openClient()) {
-            var isEnabled = client.users("reading", AsyncUsers::isEnabled);
-            options.print(
-                    OutputJson.object().put("enabled", isEnabled),
-                    isEnabled ? "enabled\n" : "disabled\n");
-        }
+        var client = options.client();
+        var isEnabled = client.users("reading", AsyncUsers::isEnabled);
+        options.print(
+                OutputJson.object().put("enabled", isEnabled),
+                isEnabled ? "enabled\n" : "disabled\n");
     }
 
     /// The user `root` of a cluster whose clients authenticate with certificates.

@@ -116,19 +116,18 @@ public final class RoleCommand {
 
     @Command(name = "get", description = "Shows the permissions of a role.")
     void get(@Parameters(paramLabel = "ROLE") String role, @Mixin ClientCommandOptions options) {
-        try (var client = options.openClient()) {
-            var json = OutputJson.object();
-            var permissions = json.putArray("permissions");
-            var text = new StringBuilder();
-            for (var permission : client.users("reading", users -> users.permissionsOf(role))) {
-                var access = permission.type().name().toLowerCase(Locale.ROOT);
-                var each = permissions.addObject().put("access", access);
-                PrintableBytes.put(each, "key", permission.keys().first());
-                PrintableBytes.put(each, "range_end", permission.keys().end());
-                text.append("%-9s %s\n".formatted(access, text(permission.keys())));
-            }
-            options.print(json, text.toString());
+        var client = options.client();
+        var json = OutputJson.object();
+        var permissions = json.putArray("permissions");
+        var text = new StringBuilder();
+        for (var permission : client.users("reading", users -> users.permissionsOf(role))) {
+            var access = permission.type().name().toLowerCase(Locale.ROOT);
+            var each = permissions.addObject().put("access", access);
+            PrintableBytes.put(each, "key", permission.keys().first());
+            PrintableBytes.put(each, "range_end", permission.keys().end());
+            text.append("%-9s %s\n".formatted(access, text(permission.keys())));
         }
+        options.print(json, text.toString());
     }
 
     @Command(name = "list", description = "Lists all roles, one per line.")

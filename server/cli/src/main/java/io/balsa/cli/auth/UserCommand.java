@@ -113,9 +113,8 @@ public final class UserCommand {
             ClientCommandOptions options,
             String field,
             Function<AsyncUsers, CompletableFuture<List<String>>> request) {
-        try (var client = options.openClient()) {
-            options.output().printList(field, client.users("reading", request));
-        }
+        var client = options.client();
+        options.output().printList(field, client.users("reading", request));
     }
 
     /// Changes users or roles, and prints a confirmation.
@@ -123,9 +122,8 @@ public final class UserCommand {
             ClientCommandOptions options,
             Function<AsyncUsers, CompletableFuture<Void>> request,
             String done) {
-        try (var client = options.openClient()) {
-            client.users("changing", request);
-            options.print(OutputJson.object().put("message", done), done + "\n");
-        }
+        var client = options.client();
+        client.users("changing", request);
+        options.print(OutputJson.object().put("message", done), done + "\n");
     }
 }

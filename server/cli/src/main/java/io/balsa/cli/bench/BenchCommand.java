@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.balsa.cli.bench.ClosedLoop.Load;
 import io.balsa.cli.member.ConnectionOptions;
 import io.balsa.cli.member.MemberChannel;
+import io.balsa.cli.terminal.Arguments;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
@@ -17,6 +18,8 @@ import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
 import io.grpc.MethodDescriptor;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -87,7 +90,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = {"-n", "--requests"},
             description = "Stop after this many requests.")
-    private long requests;
+    private @Nullable Long requests;
 
     @Option(
             names = "--warmup",
@@ -143,10 +146,10 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        requireWithin("--clients", clients, 1, CLIENTS_MAX);
-        requireWithin("--connections", connections, 0, CONNECTIONS_MAX);
-        requireWithin("--value-bytes", valueBytes, 0, VALUE_BYTES_MAX);
-        requireWithin("--requests", requests, 0, NO_LIMIT);
+        Arguments.within("--clients", clients, 1, CLIENTS_MAX);
+        Arguments.within("--connections", connections, 0, CONNECTIONS_MAX);
+        Arguments.within("--value-bytes", valueBytes, 0, VALUE_BYTES_MAX);
+        Arguments.atLeastOne("--requests", requests);
         var space = new KeySpace(keyBytes, keys);
         var settings = connection.settings();
         var endpoints = settings.endpoints();
@@ -168,13 +171,6 @@ public final class BenchCommand implements Callable<Integer> {
             return result.responses() > 0 ? ExitCode.OK : ExitCode.FAILED;
         } finally {
             members.forEach(MemberChannel::close);
-        }
-    }
-
-    private static void requireWithin(String option, long value, long min, long max) {
-        if (value < min || value > max) {
-            throw CommandLineFailure.usage(
-                    "%s must be %d to %d, not %d".formatted(option, min, max, value));
         }
     }
 
@@ -219,7 +215,7 @@ public final class BenchCommand implements Callable<Integer> {
             requireSuccess(phase("warm-up ", loop, warmup.toNanos(), NO_LIMIT), endpoints);
         }
         var loop = new ClosedLoop<>(load, method, request);
-        return requests == 0
+        return requests == null
                 ? phase("", loop, duration.toNanos(), NO_LIMIT)
                 : phase("", loop, NO_LIMIT, requests);
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 
+import io.balsa.cli.terminal.Arguments;
 import io.balsa.cli.terminal.CommandLineFailure;
 
 /// Fixed-length keys: `bench-` followed by a zero-padded number.
@@ -17,9 +18,7 @@ record KeySpace(int keyBytes, long keys) {
     private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
     KeySpace {
-        if (keys < 1) {
-            throw CommandLineFailure.usage("--keys must be at least 1");
-        }
+        Arguments.atLeastOne("--keys", keys);
         var bytesMin = PREFIX.length + Long.toString(keys - 1).length();
         if (keyBytes < bytesMin) {
             throw CommandLineFailure.usage(

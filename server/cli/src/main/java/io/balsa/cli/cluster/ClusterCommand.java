@@ -2,6 +2,7 @@ package io.balsa.cli.cluster;
 
 import io.balsa.cli.cluster.MemberNames.MemberAddressConverter;
 import io.balsa.cli.member.ClientCommandOptions;
+import io.balsa.cli.terminal.Arguments;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.ProgressBar;
@@ -47,15 +48,13 @@ public final class ClusterCommand {
             throw CommandLineFailure.usage(
                     "init bootstraps the cluster on exactly one member: name it with --endpoints");
         }
-        try (var client = options.openClient()) {
-            client.awaitAnyMember();
-            var first =
-                    client.admin()
-                            .init(endpoints.getFirst(), members == null ? List.of() : members);
-            MembershipFormatter.print(
-                    client.await(() -> ProgressBar.Step.of("bootstrapping the cluster"), first),
-                    options);
-        }
+        var client = options.client();
+        client.awaitAnyMember();
+        var first =
+                client.admin().init(endpoints.getFirst(), members == null ? List.of() : members);
+        MembershipFormatter.print(
+                client.await(() -> ProgressBar.Step.of("bootstrapping the cluster"), first),
+                options);
     }
 
     @Command(
@@ -68,23 +67,22 @@ public final class ClusterCommand {
                             description = "The new leader.")
                     @Nullable String member,
             @Mixin ClientCommandOptions options) {
-        try (var client = options.openClient()) {
-            var to = member == null ? 0 : MemberNames.of(client, member);
-            MembershipChangeChecks.transfer(
-                    client, MembershipChangeChecks.poll(client, options.timeout()), to);
-            var transfer =
-                    client.admin(
-                            "transferring leadership",
-                            admin -> to == 0 ? admin.transfer() : admin.transfer(to));
-            var term = transfer.term();
-            var leader =
-                    transfer.leader().isPresent()
-                            ? transfer.leader().get().id()
-                            : leader(MembershipChangeChecks.poll(client, options.timeout(), term));
-            options.print(
-                    OutputJson.object().put("leader", leader).put("term", term),
-                    "member %d is the leader, term %d%n".formatted(leader, term));
-        }
+        var client = options.client();
+        var to = member == null ? 0 : MemberNames.of(client, member);
+        MembershipChangeChecks.transfer(
+                client, MembershipChangeChecks.poll(client, options.timeout()), to);
+        var transfer =
+                client.admin(
+                        "transferring leadership",
+                        admin -> to == 0 ? admin.transfer() : admin.transfer(to));
+        var term = transfer.term();
+        var leader =
+                transfer.leader().isPresent()
+                        ? transfer.leader().get().id()
+                        : leader(MembershipChangeChecks.poll(client, options.timeout(), term));
+        options.print(
+                OutputJson.object().put("leader", leader).put("term", term),
+                "member %d is the leader, term %d%n".formatted(leader, term));
     }
 
     /// The former leader knows that it has stepped down, but not always who replaced it.
@@ -111,13 +109,10 @@ public final class ClusterCommand {
                     @Nullable Long changes,
             @Mixin ClientCommandOptions options)
             throws InterruptedException {
-        if (changes != null && changes < 1) {
-            throw CommandLineFailure.usage("--changes must be at least 1, not " + changes);
-        }
-        try (var client = options.openClient()) {
-            client.awaitAnyMember();
-            new ClusterStatusWatcher(client, options.output())
-                    .show(changes == null ? Long.MAX_VALUE : changes);
-        }
+        Arguments.atLeastOne("--changes", changes);
+        var client = options.client();
+        client.awaitAnyMember();
+        new ClusterStatusWatcher(client, options.output())
+                .show(changes == null ? Long.MAX_VALUE : changes);
     }
 }

@@ -24,24 +24,23 @@ import java.util.List;
 public final class MemberCommand {
     @Command(name = "list", description = "Lists the members with their names and URLs.")
     void list(@Mixin ClientCommandOptions options) {
-        try (var client = options.openClient()) {
-            var json = OutputJson.object();
-            var all = json.putArray("members");
-            var table = new Table("member", "name", "type", "peer URLs", "client URLs");
-            for (var member : client.maintenance("reading", AsyncMaintenance::members)) {
-                var each = all.addObject().put("member", member.id()).put("name", member.name());
-                each.put("learner", member.isLearner());
-                member.peerUrls().forEach(each.putArray("peer_urls")::add);
-                member.clientUrls().forEach(each.putArray("client_urls")::add);
-                table.row(
-                        Long.toString(member.id()),
-                        member.name(),
-                        member.isLearner() ? "learner" : "voter",
-                        String.join(",", member.peerUrls()),
-                        String.join(",", member.clientUrls()));
-            }
-            options.print(json, table.text());
+        var client = options.client();
+        var json = OutputJson.object();
+        var all = json.putArray("members");
+        var table = new Table("member", "name", "type", "peer URLs", "client URLs");
+        for (var member : client.maintenance("reading", AsyncMaintenance::members)) {
+            var each = all.addObject().put("member", member.id()).put("name", member.name());
+            each.put("learner", member.isLearner());
+            member.peerUrls().forEach(each.putArray("peer_urls")::add);
+            member.clientUrls().forEach(each.putArray("client_urls")::add);
+            table.row(
+                    Long.toString(member.id()),
+                    member.name(),
+                    member.isLearner() ? "learner" : "voter",
+                    String.join(",", member.peerUrls()),
+                    String.join(",", member.clientUrls()));
         }
+        options.print(json, table.text());
     }
 
     @Command(
@@ -62,12 +61,10 @@ public final class MemberCommand {
                     boolean isPromoted,
             @Mixin CatchUpOptions catchUp,
             @Mixin ClientCommandOptions options) {
-        try (var client = options.openClient()) {
-            var promotion = isPromoted ? Promotion.AUTOMATIC : Promotion.MANUAL;
-            var added = client.admin("adding", admin -> admin.addLearner(member, promotion));
-            MembershipFormatter.print(
-                    catchUp.await(client, added, member.id(), isPromoted), options);
-        }
+        var client = options.client();
+        var promotion = isPromoted ? Promotion.AUTOMATIC : Promotion.MANUAL;
+        var added = client.admin("adding", admin -> admin.addLearner(member, promotion));
+        MembershipFormatter.print(catchUp.await(client, added, member.id(), isPromoted), options);
     }
 
     @Command(
@@ -77,13 +74,11 @@ public final class MemberCommand {
             @Parameters(arity = "1..*", paramLabel = MemberNames.LABEL, description = "Learners.")
                     List<String> learners,
             @Mixin ClientCommandOptions options) {
-        try (var client = options.openClient()) {
-            var ids = MemberNames.of(client, learners);
-            MembershipChangeChecks.promotion(
-                    client, MembershipChangeChecks.poll(client, options.timeout()), ids);
-            MembershipFormatter.print(
-                    client.admin("promoting", admin -> admin.promote(ids)), options);
-        }
+        var client = options.client();
+        var ids = MemberNames.of(client, learners);
+        MembershipChangeChecks.promotion(
+                client, MembershipChangeChecks.poll(client, options.timeout()), ids);
+        MembershipFormatter.print(client.admin("promoting", admin -> admin.promote(ids)), options);
     }
 
     @Command(
@@ -101,13 +96,12 @@ public final class MemberCommand {
                     List<MemberAddress> members,
             @Mixin CatchUpOptions catchUp,
             @Mixin ClientCommandOptions options) {
-        try (var client = options.openClient()) {
-            var membership = client.admin("moving", admin -> admin.move(members));
-            for (var member : members) {
-                membership = catchUp.await(client, membership, member.id(), false);
-            }
-            MembershipFormatter.print(membership, options);
+        var client = options.client();
+        var membership = client.admin("moving", admin -> admin.move(members));
+        for (var member : members) {
+            membership = catchUp.await(client, membership, member.id(), false);
         }
+        MembershipFormatter.print(membership, options);
     }
 
     @Command(
@@ -127,14 +121,13 @@ public final class MemberCommand {
                                             + " instead of failing.")
                     boolean isForced,
             @Mixin ClientCommandOptions options) {
-        try (var client = options.openClient()) {
-            var ids = MemberNames.of(client, members);
-            var membership =
-                    client.admin(
-                            "removing",
-                            admin -> isForced ? admin.removeWhenSafe(ids) : admin.remove(ids));
-            MembershipFormatter.print(membership, options);
-        }
+        var client = options.client();
+        var ids = MemberNames.of(client, members);
+        var membership =
+                client.admin(
+                        "removing",
+                        admin -> isForced ? admin.removeWhenSafe(ids) : admin.remove(ids));
+        MembershipFormatter.print(membership, options);
     }
 
     /// Whether and how long to wait for members that a command has added or moved.

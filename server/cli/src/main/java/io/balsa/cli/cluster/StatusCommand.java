@@ -35,13 +35,12 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (var client = options.openClient()) {
-            var clusterStatus = query(client);
-            while (clusterStatus.statuses().isEmpty() && client.pauseBeforeRetry()) {
-                clusterStatus = query(client);
-            }
-            return report(client, clusterStatus);
+        var client = options.client();
+        var clusterStatus = query(client);
+        while (clusterStatus.statuses().isEmpty() && client.pauseBeforeRetry()) {
+            clusterStatus = query(client);
         }
+        return report(client, clusterStatus);
     }
 
     private static ClusterStatus query(CommandLineClient client) {

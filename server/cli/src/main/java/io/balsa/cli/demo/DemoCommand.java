@@ -1,6 +1,7 @@
 package io.balsa.cli.demo;
 
 import io.balsa.cli.demo.Demo.DemoPrinter;
+import io.balsa.cli.terminal.Arguments;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Terminal;
@@ -72,10 +73,7 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (count < 1 || count > MEMBERS_MAX) {
-            throw CommandLineFailure.usage(
-                    "--members must be 1 to %d, not %d".formatted(MEMBERS_MAX, count));
-        }
+        Arguments.within("--members", count, 1, MEMBERS_MAX);
         var clients = ports("--client-ports", clientPorts, CLIENT_PORTS);
         var peers = ports("--peer-ports", peerPorts, PEER_PORTS);
         PortCheck.requireFree(clients, peers);
@@ -145,8 +143,8 @@ public final class DemoCommand implements Callable<Integer> {
         /// @throws CommandLineFailure if a port is in use or given twice; the message names the
         ///   option to change
         static void requireFree(List<Integer> clientPorts, List<Integer> peerPorts) {
-            requireUsable("--client-ports", clientPorts);
-            requireUsable("--peer-ports", peerPorts);
+            clientPorts.forEach(port -> Arguments.within("--client-ports", port, 1, PORT_MAX));
+            peerPorts.forEach(port -> Arguments.within("--peer-ports", port, 1, PORT_MAX));
             var seen = new HashSet<Integer>(clientPorts);
             if (peerPorts.stream().anyMatch(port -> !seen.add(port))
                     || seen.size() != clientPorts.size() + peerPorts.size()) {
@@ -157,14 +155,6 @@ public final class DemoCommand implements Callable<Integer> {
             report("--peer-ports", peerPorts, seen, problems);
             if (problems.length() > 0) {
                 throw CommandLineFailure.failed("%s. Is another demo running?".formatted(problems));
-            }
-        }
-
-        private static void requireUsable(String option, List<Integer> ports) {
-            for (var port : ports) {
-                if (port < 1 || port > PORT_MAX) {
-                    throw CommandLineFailure.usage("%s: %d is not a port".formatted(option, port));
-                }
             }
         }
 

@@ -1,7 +1,6 @@
 package io.balsa.cli.history;
 
 import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
-import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
@@ -46,38 +45,37 @@ public final class ExportCommand implements Runnable {
 
     @Override
     public void run() {
-        var bytes = KeyValueArguments.text("PREFIX", prefix);
-        try (var client = options.openClient()) {
-            var state = read(client, bytes);
-            var range = state.keyValues();
-            var exported = 0L;
-            var skipped = 0L;
-            while (range.hasNext()) {
-                var keyValue = range.next();
-                if (keyValue.lease() != 0 && !includesLeased) {
-                    skipped++;
-                    continue;
-                }
-                var line = OutputJson.object();
-                PrintableBytes.put(line, "key", keyValue.key());
-                PrintableBytes.put(line, "value", keyValue.value());
-                options.output().printLine(line, line.toString());
-                if (options.output().isClosed() || System.out.checkError()) {
-                    throw CommandLineFailure.failed(
-                            "cannot write to standard output: the export is incomplete");
-                }
-                exported++;
+        var bytes = Bytes.of(prefix);
+        var client = options.client();
+        var state = read(client, bytes);
+        var range = state.keyValues();
+        var exported = 0L;
+        var skipped = 0L;
+        while (range.hasNext()) {
+            var keyValue = range.next();
+            if (keyValue.lease() != 0 && !includesLeased) {
+                skipped++;
+                continue;
             }
-            var omitted =
-                    skipped == 0
-                            ? ""
-                            : "; skipped for their lease: %d (see --leased)".formatted(skipped);
-            options.output()
-                    .err()
-                    .printf(
-                            "keys exported at revision %d: %d%s%n",
-                            state.revision(), exported, omitted);
+            var line = OutputJson.object();
+            PrintableBytes.put(line, "key", keyValue.key());
+            PrintableBytes.put(line, "value", keyValue.value());
+            options.output().printLine(line, line.toString());
+            if (options.output().isClosed() || System.out.checkError()) {
+                throw CommandLineFailure.failed(
+                        "cannot write to standard output: the export is incomplete");
+            }
+            exported++;
         }
+        var omitted =
+                skipped == 0
+                        ? ""
+                        : "; skipped for their lease: %d (see --leased)".formatted(skipped);
+        options.output()
+                .err()
+                .printf(
+                        "keys exported at revision %d: %d%s%n",
+                        state.revision(), exported, omitted);
     }
 
     private PastKeys read(CommandLineClient client, Bytes bytes) {

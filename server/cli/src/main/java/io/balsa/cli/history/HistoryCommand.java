@@ -6,9 +6,9 @@ import io.balsa.cli.keys.GetCommand.ConsistencyOption;
 import io.balsa.cli.keys.KeyValueFormatter;
 import io.balsa.cli.keys.KeyValueFormatter.Part;
 import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
-import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
+import io.balsa.cli.terminal.Arguments;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputJson;
@@ -61,30 +61,26 @@ public final class HistoryCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var bytes = isPrefix ? KeyValueArguments.text("KEY", key) : KeyValueArguments.key(key);
-        if (limit < 1) {
-            throw CommandLineFailure.usage("--limit must be at least 1, not " + limit);
-        }
+        var range = Arguments.keys(key, isPrefix);
+        Arguments.atLeastOne("--limit", limit);
         var level = consistency.consistency();
         if (isPrefix && level == Consistency.LOCAL) {
             throw CommandLineFailure.usage("--consistency local is for one key: omit --prefix");
         }
-        try (var client = options.openClient()) {
-            var history =
-                    isPrefix
-                            ? new PrefixHistory(client, KeyRange.startingWith(bytes))
-                                    .read(Math.min(limit, LIMIT_MAX))
-                            : client.read(level, keys -> keys.history(bytes, limit, level));
-            print(history, ClusterTimes.of(client), Instant.now());
-            if (history.changes().isEmpty()) {
-                throw CommandLineFailure.notFound(
-                        "'%s' has no changes since the last compaction".formatted(key));
-            }
-            if (history.more() && !options.output().isJson()) {
-                options.output().err().println("and earlier ones: raise --limit (1,000 at most)");
-            }
-            return ExitCode.OK;
+        var client = options.client();
+        var history =
+                isPrefix
+                        ? new PrefixHistory(client, range).read(Math.min(limit, LIMIT_MAX))
+                        : client.read(level, keys -> keys.history(range.first(), limit, level));
+        print(history, ClusterTimes.of(client), Instant.now());
+        if (history.changes().isEmpty()) {
+            throw CommandLineFailure.notFound(
+                    "'%s' has no changes since the last compaction".formatted(key));
         }
+        if (history.more() && !options.output().isJson()) {
+            options.output().err().println("and earlier ones: raise --limit (1,000 at most)");
+        }
+        return ExitCode.OK;
     }
 
     private void print(KvResponse.History history, ClusterTimes times, Instant now) {

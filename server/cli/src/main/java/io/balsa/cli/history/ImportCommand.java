@@ -70,8 +70,8 @@ public final class ImportCommand implements Callable<Integer> {
         if (rename.size() != 2) {
             throw CommandLineFailure.usage("--rename may be given only once");
         }
-        try (var client = options.openClient();
-                var lines = open()) {
+        var client = options.client();
+        try (var lines = open()) {
             var writer = new BatchWriter(client, write -> onExisting(client, write));
             var number = 1L;
             for (var line = lines.readLine(); line != null; line = lines.readLine(), number++) {

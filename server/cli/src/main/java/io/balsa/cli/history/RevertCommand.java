@@ -6,7 +6,6 @@ import io.balsa.cli.backup.BackupSource;
 import io.balsa.cli.backup.BackupSource.KeyFileOption;
 import io.balsa.cli.history.BatchWriter.Write;
 import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
-import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
@@ -83,30 +82,28 @@ public final class RevertCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var bytes = KeyValueArguments.text("PREFIX", prefix);
-        try (var client = options.openClient()) {
-            var past =
-                    PastKeys.inHistory(client, bytes, point)
-                            .orElseGet(() -> inBackup(client, bytes));
-            var present = new PagedRange(client, KeyRange.startingWith(bytes), 0);
-            var leases = new HashMap<Long, Boolean>();
-            var plan =
-                    RevertPlan.of(
-                            past.keyValues(),
-                            present,
-                            id -> leases.computeIfAbsent(id, _ -> isLive(client, id)));
-            var json =
-                    json(plan)
-                            .put("from_revision", present.revision())
-                            .put("to_revision", past.revision());
-            options.output().printText(preview(plan, past.revision()));
-            if (isDryRun || plan.writes().isEmpty()) {
-                options.print(json.put("written", 0), "");
-                return ExitCode.OK;
-            }
-            confirm();
-            return report(plan.execute(client), present.revision(), json);
+        var bytes = Bytes.of(prefix);
+        var client = options.client();
+        var past =
+                PastKeys.inHistory(client, bytes, point).orElseGet(() -> inBackup(client, bytes));
+        var present = new PagedRange(client, KeyRange.startingWith(bytes), 0);
+        var leases = new HashMap<Long, Boolean>();
+        var plan =
+                RevertPlan.of(
+                        past.keyValues(),
+                        present,
+                        id -> leases.computeIfAbsent(id, _ -> isLive(client, id)));
+        var json =
+                json(plan)
+                        .put("from_revision", present.revision())
+                        .put("to_revision", past.revision());
+        options.output().printText(preview(plan, past.revision()));
+        if (isDryRun || plan.writes().isEmpty()) {
+            options.print(json.put("written", 0), "");
+            return ExitCode.OK;
         }
+        confirm();
+        return report(plan.execute(client), present.revision(), json);
     }
 
     private PastKeys inBackup(CommandLineClient client, Bytes bytes) {

@@ -1,7 +1,7 @@
 package io.balsa.cli.keys;
 
 import io.balsa.cli.member.ClientCommandOptions;
-import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.cli.terminal.Arguments;
 import io.balsa.cli.terminal.OutputJson;
 
 import picocli.CommandLine.Command;
@@ -23,15 +23,12 @@ public final class CompactCommand implements Runnable {
 
     @Override
     public void run() {
-        if (revision < 1) {
-            throw CommandLineFailure.usage("REVISION must be at least 1, not " + revision);
-        }
-        try (var client = options.openClient()) {
-            var compacted = client.keys("compacting", keys -> keys.compact(revision));
-            var latest = compacted.origin().revision();
-            options.print(
-                    OutputJson.object().put("compacted", revision).put("revision", latest),
-                    "revisions from %d to %d can be read%n".formatted(revision, latest));
-        }
+        Arguments.atLeastOne("REVISION", revision);
+        var client = options.client();
+        var compacted = client.keys("compacting", keys -> keys.compact(revision));
+        var latest = compacted.origin().revision();
+        options.print(
+                OutputJson.object().put("compacted", revision).put("revision", latest),
+                "revisions from %d to %d can be read%n".formatted(revision, latest));
     }
 }

@@ -2,8 +2,8 @@ package io.balsa.cli.keys;
 
 import io.balsa.cli.keys.KeyValueFormatter.Part;
 import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
-import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.member.ClientCommandOptions;
+import io.balsa.cli.terminal.Arguments;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputJson;
@@ -63,14 +63,14 @@ final class ConditionOptions {
                     KeyRange.of(key),
                     Attribute.VERSION,
                     Relation.EQUAL,
-                    atLeastOne("--if-version", version));
+                    Arguments.atLeastOne("--if-version", version));
         }
         if (revision != null) {
-            return Condition.unchangedSince(key, atLeastOne("--if-revision", revision));
+            return Condition.unchangedSince(key, Arguments.atLeastOne("--if-revision", revision));
         }
         return isAbsent || value == null
                 ? Condition.absent(key)
-                : Condition.value(key, KeyValueArguments.text("--if-value", value));
+                : Condition.value(key, Bytes.of(value));
     }
 
     private static Condition lockHeld() {
@@ -86,16 +86,6 @@ final class ConditionOptions {
                 KeyRange.of(key), Attribute.CREATE_REVISION, Relation.EQUAL, Long.parseLong(token));
     }
 
-    private static long atLeastOne(String option, long number) {
-        if (number < 1) {
-            throw CommandLineFailure.usage(
-                    ("%s must be at least 1, not %d; use --if-absent for a key that"
-                                    + " does not exist")
-                            .formatted(option, number));
-        }
-        return number;
-    }
-
     /// Makes a change of `key` if the condition holds, and prints the result.
     ///
     /// @throws CommandLineFailure if it does not hold
@@ -104,25 +94,22 @@ final class ConditionOptions {
                 Transaction.when(expected(key))
                         .then(change)
                         .otherwise(Operation.range(RangeQuery.of(KeyRange.of(key))));
-        try (var client = options.openClient()) {
-            var result = client.keys("writing", keys -> keys.commit(transaction));
-            var written = result.origin().revision();
-            var json =
-                    OutputJson.object()
-                            .put("succeeded", result.succeeded())
-                            .put("revision", written);
-            if (result.succeeded()) {
-                options.print(json, "ok, revision %d%n".formatted(written));
-                return;
-            }
-            var actual = result.page(0).first().orElse(null);
-            if (actual != null) {
-                KeyValueFormatter.put(json.putObject("actual"), actual, Part.KEY_VALUE);
-            }
-            options.print(json, "");
-            throw CommandLineFailure.of(
-                    ExitCode.FAILED, "not written: " + mismatch(key, actual), COMPARE_FAILED, null);
+        var client = options.client();
+        var result = client.keys("writing", keys -> keys.commit(transaction));
+        var written = result.origin().revision();
+        var json =
+                OutputJson.object().put("succeeded", result.succeeded()).put("revision", written);
+        if (result.succeeded()) {
+            options.print(json, "ok, revision %d%n".formatted(written));
+            return;
         }
+        var actual = result.page(0).first().orElse(null);
+        if (actual != null) {
+            KeyValueFormatter.put(json.putObject("actual"), actual, Part.KEY_VALUE);
+        }
+        options.print(json, "");
+        throw CommandLineFailure.of(
+                ExitCode.FAILED, "not written: " + mismatch(key, actual), COMPARE_FAILED, null);
     }
 
     private String mismatch(Bytes key, @Nullable KeyValue actual) {

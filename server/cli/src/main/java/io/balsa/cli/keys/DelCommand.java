@@ -1,10 +1,9 @@
 package io.balsa.cli.keys;
 
-import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.member.ClientCommandOptions;
+import io.balsa.cli.terminal.Arguments;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.OutputJson;
-import io.balsa.client.KeyRange;
 import io.balsa.client.Operation;
 
 import org.jspecify.annotations.Nullable;
@@ -37,27 +36,25 @@ public final class DelCommand implements Runnable {
             throw CommandLineFailure.usage(
                     "--prefix with an empty KEY would delete all keys: specify a prefix");
         }
-        var bytes = KeyValueArguments.key(key);
-        var range = isPrefix ? KeyRange.startingWith(bytes) : KeyRange.of(bytes);
+        var range = Arguments.keys(key, isPrefix);
         if (condition != null && isPrefix) {
             throw CommandLineFailure.usage(
                     "a condition is for one key: omit --prefix, or use 'balsa txn'");
         }
         if (condition != null) {
-            condition.commit(bytes, Operation.delete(range), options);
+            condition.commit(range.first(), Operation.delete(range), options);
             return;
         }
-        try (var client = options.openClient()) {
-            var deleted = client.keys("deleting", keys -> keys.delete(range));
-            var count = deleted.count();
-            options.print(
-                    OutputJson.object()
-                            .put("deleted", count)
-                            .put("revision", deleted.origin().revision()),
-                    "deleted %d %s%n".formatted(count, count == 1 ? "key" : "keys"));
-            if (count == 0) {
-                throw KeyValueFormatter.none(key, isPrefix);
-            }
+        var client = options.client();
+        var deleted = client.keys("deleting", keys -> keys.delete(range));
+        var count = deleted.count();
+        options.print(
+                OutputJson.object()
+                        .put("deleted", count)
+                        .put("revision", deleted.origin().revision()),
+                "deleted %d %s%n".formatted(count, count == 1 ? "key" : "keys"));
+        if (count == 0) {
+            throw KeyValueFormatter.none(key, isPrefix);
         }
     }
 }

@@ -1,10 +1,11 @@
 package io.balsa.cli.keys;
 
 import io.balsa.cli.keys.KeyValueFormatter.Part;
-import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.member.ClientCommandOptions;
+import io.balsa.cli.terminal.Arguments;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.OutputJson;
+import io.balsa.client.Bytes;
 import io.balsa.client.Consistency;
 import io.balsa.client.KeyRange;
 import io.balsa.client.RangeQuery;
@@ -81,68 +82,50 @@ public final class GetCommand implements Runnable {
         }
         var query =
                 RangeQuery.of(range)
-                        .limit((int) positiveOrZero("--limit", limit))
-                        .at(positiveOrZero("--revision", revision))
+                        .limit((int) Arguments.atLeastOne("--limit", limit))
+                        .at(Arguments.atLeastOne("--revision", revision))
                         .with(content)
                         .with(consistency.consistency());
-        try (var client = options.openClient()) {
-            var page = client.read(query.consistency(), keys -> keys.range(query));
-            if (isRaw) { // Bypasses the text writer, because the value is binary.
-                page.keyValues().forEach(each -> System.out.writeBytes(each.value().toArray()));
-                System.out.flush();
-            } else if (isCountOnly) {
-                var json = OutputJson.object().put("revision", page.origin().revision());
-                output.print(json.put("count", page.count()), page.count() + "\n");
-            } else {
-                KeyValueFormatter.print(
-                        page,
-                        isKeysOnly ? Part.KEY : isOneValue ? Part.VALUE : Part.KEY_VALUE,
-                        output);
-            }
-            if (page.count() == 0) {
-                throw key == null
-                        ? CommandLineFailure.notFound("no keys in that range")
-                        : KeyValueFormatter.none(key, isPrefix);
-            }
+        var client = options.client();
+        var page = client.read(query.consistency(), keys -> keys.range(query));
+        if (isRaw) { // Bypasses the text writer, because the value is binary.
+            page.keyValues().forEach(each -> System.out.writeBytes(each.value().toArray()));
+            System.out.flush();
+        } else if (isCountOnly) {
+            var json = OutputJson.object().put("revision", page.origin().revision());
+            output.print(json.put("count", page.count()), page.count() + "\n");
+        } else {
+            KeyValueFormatter.print(
+                    page, isKeysOnly ? Part.KEY : isOneValue ? Part.VALUE : Part.KEY_VALUE, output);
+        }
+        if (page.count() == 0) {
+            throw key == null
+                    ? CommandLineFailure.notFound("no keys in that range")
+                    : KeyValueFormatter.none(key, isPrefix);
         }
     }
 
     private KeyRange keys() {
         if (from == null && to == null) {
-            if (isPrefix) {
-                return KeyRange.startingWith(KeyValueArguments.text("KEY", key == null ? "" : key));
-            }
-            if (key == null) {
+            if (key == null && !isPrefix) {
                 throw CommandLineFailure.usage("specify a KEY, --prefix, --from or --to");
             }
-            return KeyRange.of(KeyValueArguments.key(key));
+            return Arguments.keys(key == null ? "" : key, isPrefix);
         }
         if (key != null || isPrefix) {
             throw CommandLineFailure.usage(
                     "KEY and --prefix cannot be combined with --from or --to");
         }
-        var first =
-                from == null || from.isEmpty()
-                        ? KeyRange.ALL.first()
-                        : KeyValueArguments.text("--from", from);
+        var first = from == null || from.isEmpty() ? KeyRange.ALL.first() : Bytes.of(from);
         if (to == null) {
             return KeyRange.from(first);
         }
-        var end = KeyValueArguments.text("--to", to);
+        var end = Bytes.of(to);
         if (first.compareTo(end) >= 0) {
             throw CommandLineFailure.usage(
                     "empty range: --from '%s' is not before --to '%s'".formatted(from, to));
         }
         return new KeyRange(first, end);
-    }
-
-    /// 0 if the option is not given.
-    private static long positiveOrZero(String option, @Nullable Number value) {
-        if (value != null && value.longValue() < 1) {
-            throw CommandLineFailure.usage(
-                    "%s must be at least 1, not %s".formatted(option, value));
-        }
-        return value == null ? 0 : value.longValue();
     }
 
     /// The option `--consistency` of a read.

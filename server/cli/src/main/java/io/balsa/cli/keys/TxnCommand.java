@@ -1,7 +1,7 @@
 package io.balsa.cli.keys;
 
-import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.member.ClientCommandOptions;
+import io.balsa.cli.terminal.Arguments;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputJson;
@@ -67,37 +67,35 @@ public final class TxnCommand implements Runnable {
     @Override
     public void run() {
         var transaction = Transaction.when(conditions()).then(changes());
-        try (var client = options.openClient()) {
-            var committed = client.keys("writing", keys -> keys.commit(transaction));
-            var revision = committed.origin().revision();
-            options.print(
-                    OutputJson.object()
-                            .put("succeeded", committed.succeeded())
-                            .put("revision", revision),
-                    committed.succeeded() ? "ok, revision %d%n".formatted(revision) : "");
-            if (!committed.succeeded()) {
-                throw CommandLineFailure.of(
-                        ExitCode.FAILED,
-                        "not written: a condition does not hold",
-                        ConditionOptions.COMPARE_FAILED,
-                        null);
-            }
+        var client = options.client();
+        var committed = client.keys("writing", keys -> keys.commit(transaction));
+        var revision = committed.origin().revision();
+        options.print(
+                OutputJson.object()
+                        .put("succeeded", committed.succeeded())
+                        .put("revision", revision),
+                committed.succeeded() ? "ok, revision %d%n".formatted(revision) : "");
+        if (!committed.succeeded()) {
+            throw CommandLineFailure.of(
+                    ExitCode.FAILED,
+                    "not written: a condition does not hold",
+                    ConditionOptions.COMPARE_FAILED,
+                    null);
         }
     }
 
     private Condition[] conditions() {
         var all = new ArrayList<Condition>();
         all.addAll(each(revisions, (key, text) -> Condition.unchangedSince(key, revision(text))));
-        all.addAll(each(values, (key, text) -> Condition.value(key, value(text))));
+        all.addAll(each(values, (key, text) -> Condition.value(key, Bytes.of(text))));
         return all.toArray(Condition[]::new);
     }
 
     private Operation[] changes() {
         var all = new ArrayList<Operation>();
-        all.addAll(each(puts, (key, text) -> Operation.put(key, value(text), 0)));
-        all.addAll(each(updates, (key, text) -> Operation.putKeepingLease(key, value(text))));
-        deletions.forEach(
-                key -> all.add(Operation.delete(KeyRange.of(KeyValueArguments.key(key)))));
+        all.addAll(each(puts, (key, text) -> Operation.put(key, Bytes.of(text), 0)));
+        all.addAll(each(updates, (key, text) -> Operation.putKeepingLease(key, Bytes.of(text))));
+        deletions.forEach(key -> all.add(Operation.delete(KeyRange.of(Arguments.key(key)))));
         if (all.isEmpty()) {
             throw CommandLineFailure.usage("no operation given: use --put, --update or --delete");
         }
@@ -108,13 +106,9 @@ public final class TxnCommand implements Runnable {
     private static <T> List<T> each(List<String> words, BiFunction<Bytes, String, T> form) {
         var all = new ArrayList<T>();
         for (var i = 0; i < words.size(); i += 2) {
-            all.add(form.apply(KeyValueArguments.key(words.get(i)), words.get(i + 1)));
+            all.add(form.apply(Arguments.key(words.get(i)), words.get(i + 1)));
         }
         return all;
-    }
-
-    private static Bytes value(String typed) {
-        return KeyValueArguments.text("VALUE", typed);
     }
 
     private static long revision(String typed) {

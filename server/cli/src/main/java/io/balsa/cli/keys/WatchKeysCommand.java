@@ -6,13 +6,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.balsa.cli.keys.KeyValueFormatter.Part;
 import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
-import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.member.ClientCommandOptions;
+import io.balsa.cli.terminal.Arguments;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.client.KeyChanges.Change;
-import io.balsa.client.KeyRange;
 import io.balsa.client.KeyValue;
 import io.balsa.client.RangeQuery;
 import io.balsa.client.WatchQuery;
@@ -68,31 +67,28 @@ public final class WatchKeysCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (revision < 0 || changesLeft < 1) {
-            throw CommandLineFailure.usage("--revision and --changes must be at least 1");
-        }
+        Arguments.atLeastOne("--revision", revision == 0 ? null : revision);
+        Arguments.atLeastOne("--changes", changesLeft);
         if (isPreviousWanted && !options.output().isJson()) {
             throw CommandLineFailure.usage("--previous requires -o json");
         }
         if (isCurrentWanted && revision > 0) {
             throw CommandLineFailure.usage("--current and --revision are mutually exclusive");
         }
-        var bytes = isPrefix ? KeyValueArguments.text("KEY", key) : KeyValueArguments.key(key);
-        var keys = isPrefix ? KeyRange.startingWith(bytes) : KeyRange.of(bytes);
+        var keys = Arguments.keys(key, isPrefix);
         var query = WatchQuery.of(keys).from(revision);
-        try (var client = options.openClient()) {
-            if (isCurrentWanted) {
-                var now = client.keys("reading", all -> all.range(RangeQuery.of(keys)));
-                if (!show(now.keyValues().stream().map(WatchKeysCommand::put).toList())) {
-                    return ExitCode.OK;
-                }
-                query = query.from(now.origin().revision() + 1);
+        var client = options.client();
+        if (isCurrentWanted) {
+            var now = client.keys("reading", all -> all.range(RangeQuery.of(keys)));
+            if (!show(now.keyValues().stream().map(WatchKeysCommand::put).toList())) {
+                return ExitCode.OK;
             }
-            client.watch(
-                    isPreviousWanted ? query.withPrevious() : query,
-                    changes -> show(changes.changes()));
-            return ExitCode.OK;
+            query = query.from(now.origin().revision() + 1);
         }
+        client.watch(
+                isPreviousWanted ? query.withPrevious() : query,
+                changes -> show(changes.changes()));
+        return ExitCode.OK;
     }
 
     /// The put event that produced the current key-value.

@@ -56,27 +56,25 @@ final class KeepAliveCommand implements Callable<Integer> {
         if (isOnce && !command.isEmpty()) {
             throw CommandLineFailure.usage("--once and COMMAND are mutually exclusive");
         }
-        try (var client = options.openClient()) {
-            var lease = client.leases("renewing", leases -> leases.keepAlive(id, this::show));
-            var ttl =
-                    client.leases("reading", leases -> leases.status(id, false))
-                            .map(LeaseStatus::ttl)
-                            .orElseGet(lease::ttl);
-            options.output()
-                    .printLine(
-                            json(LeaseState.HELD).put("ttl_ms", ttl.toMillis()),
-                            "lease %s keepalived with TTL(%s)"
-                                    .formatted(
-                                            LeaseIdConverter.text(id), Ttl.text(ttl.toMillis())));
-            if (!command.isEmpty()) {
-                return runUnder(lease);
-            }
-            if (isOnce) {
-                lease.stop();
-            }
-            client.awaitEnd(lease.end());
-            return ExitCode.OK;
+        var client = options.client();
+        var lease = client.leases("renewing", leases -> leases.keepAlive(id, this::show));
+        var ttl =
+                client.leases("reading", leases -> leases.status(id, false))
+                        .map(LeaseStatus::ttl)
+                        .orElseGet(lease::ttl);
+        options.output()
+                .printLine(
+                        json(LeaseState.HELD).put("ttl_ms", ttl.toMillis()),
+                        "lease %s keepalived with TTL(%s)"
+                                .formatted(LeaseIdConverter.text(id), Ttl.text(ttl.toMillis())));
+        if (!command.isEmpty()) {
+            return runUnder(lease);
         }
+        if (isOnce) {
+            lease.stop();
+        }
+        client.awaitEnd(lease.end());
+        return ExitCode.OK;
     }
 
     /// Runs the command, then revokes the lease, and returns the exit code of the command.

@@ -2,6 +2,7 @@ package io.balsa.cli.lease;
 
 import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
 import io.balsa.cli.member.ClientCommandOptions;
+import io.balsa.cli.terminal.Arguments;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.LeaseIdConverter;
@@ -43,37 +44,32 @@ public final class LeaseCommand {
                             })
                     Duration ttl,
             @Mixin ClientCommandOptions options) {
-        if (!ttl.isPositive()) {
-            throw CommandLineFailure.usage("TTL must be at least 1ms");
-        }
-        try (var client = options.openClient()) {
-            var lease = client.leases("granting", leases -> leases.grant(ttl));
-            var id = LeaseIdConverter.text(lease.id());
-            var millis = lease.ttl().toMillis();
-            options.print(
-                    OutputJson.object().put("lease", id).put("ttl_ms", millis),
-                    "lease %s granted with TTL(%s)%n".formatted(id, Ttl.text(millis)));
-        }
+        Arguments.positive("TTL", ttl);
+        var client = options.client();
+        var lease = client.leases("granting", leases -> leases.grant(ttl));
+        var id = LeaseIdConverter.text(lease.id());
+        var millis = lease.ttl().toMillis();
+        options.print(
+                OutputJson.object().put("lease", id).put("ttl_ms", millis),
+                "lease %s granted with TTL(%s)%n".formatted(id, Ttl.text(millis)));
     }
 
     @Command(
             name = "list",
             description = "Lists the ids of all leases, one per line, in order of expiry.")
     void list(@Mixin ClientCommandOptions options) {
-        try (var client = options.openClient()) {
-            var ids = client.leases("reading", AsyncLeases::list).stream();
-            options.output().printList("leases", ids.map(LeaseIdConverter::text).toList());
-        }
+        var client = options.client();
+        var ids = client.leases("reading", AsyncLeases::list).stream();
+        options.output().printList("leases", ids.map(LeaseIdConverter::text).toList());
     }
 
     @Command(name = "revoke", description = "Revokes a lease and deletes its keys.")
     void revoke(@Mixin LeaseId lease, @Mixin ClientCommandOptions options) {
-        try (var client = options.openClient()) {
-            client.leases("revoking", leases -> leases.revoke(lease.id).thenApply(_ -> true));
-            options.print(
-                    OutputJson.object().put("lease", lease.text()),
-                    "lease %s revoked%n".formatted(lease.text()));
-        }
+        var client = options.client();
+        client.leases("revoking", leases -> leases.revoke(lease.id).thenApply(_ -> true));
+        options.print(
+                OutputJson.object().put("lease", lease.text()),
+                "lease %s revoked%n".formatted(lease.text()));
     }
 
     @Command(
@@ -87,31 +83,30 @@ public final class LeaseCommand {
             @Option(names = "--keys", description = "Also list the keys attached to the lease.")
                     boolean areKeysWanted,
             @Mixin ClientCommandOptions options) {
-        try (var client = options.openClient()) {
-            var missing = "lease %s not found: expired or revoked".formatted(lease.text());
-            var status =
-                    client.leases("reading", leases -> leases.status(lease.id, areKeysWanted))
-                            .orElseThrow(() -> CommandLineFailure.notFound(missing));
-            var ttl = status.ttl().toMillis();
-            var remaining = status.remaining().toMillis();
-            var json =
-                    OutputJson.object()
-                            .put("lease", lease.text())
-                            .put("ttl_ms", ttl)
-                            .put("remaining_ms", remaining);
-            var text =
-                    "lease %s granted with TTL(%s), remaining(%s)"
-                            .formatted(lease.text(), Ttl.text(ttl), Ttl.text(remaining));
-            if (areKeysWanted) {
-                var keys = json.putArray("keys");
-                status.keys().forEach(key -> PrintableBytes.put(keys.addObject(), "key", key));
-                text +=
-                        status.keys().stream()
-                                .map(PrintableBytes::text)
-                                .collect(Collectors.joining(" ", ", attached keys([", "])"));
-            }
-            options.print(json, text + "\n");
+        var client = options.client();
+        var missing = "lease %s not found: expired or revoked".formatted(lease.text());
+        var status =
+                client.leases("reading", leases -> leases.status(lease.id, areKeysWanted))
+                        .orElseThrow(() -> CommandLineFailure.notFound(missing));
+        var ttl = status.ttl().toMillis();
+        var remaining = status.remaining().toMillis();
+        var json =
+                OutputJson.object()
+                        .put("lease", lease.text())
+                        .put("ttl_ms", ttl)
+                        .put("remaining_ms", remaining);
+        var text =
+                "lease %s granted with TTL(%s), remaining(%s)"
+                        .formatted(lease.text(), Ttl.text(ttl), Ttl.text(remaining));
+        if (areKeysWanted) {
+            var keys = json.putArray("keys");
+            status.keys().forEach(key -> PrintableBytes.put(keys.addObject(), "key", key));
+            text +=
+                    status.keys().stream()
+                            .map(PrintableBytes::text)
+                            .collect(Collectors.joining(" ", ", attached keys([", "])"));
         }
+        options.print(json, text + "\n");
     }
 
     /// The first argument of a command.

@@ -2,7 +2,6 @@ package io.balsa.cli.lock;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.lease.CommandUnderLease;
 import io.balsa.cli.lease.DelayedShutdown;
 import io.balsa.cli.lock.LockCommand.LockOptions;
@@ -40,7 +39,7 @@ final class CommandUnderLock {
     /// @param verb the first words of the line printed after acquiring the lock
     int run(String verb) throws InterruptedException {
         var exitCode = ExitCode.FAILED;
-        try (var client = options.client().openClient()) {
+        try (var client = options.connection().client()) {
             var recipes = client.recipes().withTtl(options.ttl());
             // Before this point there is nothing to release, so the JVM may exit immediately.
             shutdown.begin();
@@ -64,7 +63,7 @@ final class CommandUnderLock {
         }
         var token = lock.fencingToken();
         var json = OutputJson.object().put("name", name).put("key", lock.key().text());
-        options.client()
+        options.connection()
                 .output()
                 .printLine(
                         json.put("fencing_token", token),
@@ -82,7 +81,7 @@ final class CommandUnderLock {
         if (name.isEmpty()) {
             throw CommandLineFailure.usage("NAME is empty");
         }
-        return KeyValueArguments.text("NAME", name).text();
+        return name;
     }
 
     private String loss() {

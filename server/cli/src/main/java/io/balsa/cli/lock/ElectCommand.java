@@ -1,7 +1,6 @@
 package io.balsa.cli.lock;
 
 import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
-import io.balsa.cli.keys.PutCommand.KeyValueArguments;
 import io.balsa.cli.lock.LockCommand.LockOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
@@ -50,32 +49,26 @@ public final class ElectCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         return value == null
                 ? showLeader()
-                : new CommandUnderLock(
-                                name,
-                                KeyValueArguments.text("VALUE", value).text(),
-                                command,
-                                options)
-                        .run("leads");
+                : new CommandUnderLock(name, value, command, options).run("leads");
     }
 
     private int showLeader() {
 
-        try (var client = options.client().openClient()) {
-            var leader =
-                    client.recipes()
-                            .election(CommandUnderLock.checked(name))
-                            .leader()
-                            .orElseThrow(() ->
-                                    CommandLineFailure.notFound("no leader in election " + name));
-            var json = OutputJson.object().put("name", name);
-            PrintableBytes.put(json, "key", leader.key());
-            PrintableBytes.put(json, "value", leader.value());
-            options.client()
-                    .output()
-                    .printLine(
-                            json.put("fencing_token", leader.createRevision()),
-                            PrintableBytes.text(leader.value()));
-            return ExitCode.OK;
-        }
+        var client = options.connection().client();
+        var leader =
+                client.recipes()
+                        .election(CommandUnderLock.checked(name))
+                        .leader()
+                        .orElseThrow(
+                                () -> CommandLineFailure.notFound("no leader in election " + name));
+        var json = OutputJson.object().put("name", name);
+        PrintableBytes.put(json, "key", leader.key());
+        PrintableBytes.put(json, "value", leader.value());
+        options.connection()
+                .output()
+                .printLine(
+                        json.put("fencing_token", leader.createRevision()),
+                        PrintableBytes.text(leader.value()));
+        return ExitCode.OK;
     }
 }

@@ -1,7 +1,7 @@
 package io.balsa.cli.lock;
 
 import io.balsa.cli.member.ClientCommandOptions;
-import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.cli.terminal.Arguments;
 import io.balsa.cli.terminal.DurationConverter;
 
 import org.jspecify.annotations.Nullable;
@@ -66,13 +66,10 @@ public final class LockCommand implements Callable<Integer> {
                 description = "How long to wait for the lock (default: forever).")
         private @Nullable Duration wait;
 
-        @Mixin private ClientCommandOptions client = new ClientCommandOptions();
+        @Mixin private ClientCommandOptions connection = new ClientCommandOptions();
 
         Duration ttl() {
-            if (!ttl.isPositive()) {
-                throw CommandLineFailure.usage("--ttl must be at least 1ms");
-            }
-            return ttl;
+            return Arguments.positive("--ttl", ttl);
         }
 
         /// Null if there is no limit.
@@ -80,8 +77,8 @@ public final class LockCommand implements Callable<Integer> {
             return wait;
         }
 
-        ClientCommandOptions client() {
-            return client;
+        ClientCommandOptions connection() {
+            return connection;
         }
     }
 }

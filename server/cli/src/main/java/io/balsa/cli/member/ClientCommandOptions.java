@@ -2,6 +2,7 @@ package io.balsa.cli.member;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
+import io.balsa.cli.terminal.Arguments;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.OutputOption;
@@ -9,6 +10,7 @@ import io.balsa.cli.terminal.OutputOption;
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 import java.time.Duration;
@@ -32,6 +34,7 @@ public final class ClientCommandOptions {
     private @Nullable Duration timeout;
 
     private @Nullable ConnectionSettings settings;
+    private @Nullable CommandLineClient client;
 
     public ConnectionSettings connection() {
         if (settings == null) {
@@ -59,15 +62,23 @@ public final class ClientCommandOptions {
         return timeout == null ? defaultValue : timeout;
     }
 
-    /// Connects to the members.
+    /// The command's client, which is closed when the command ends.
     ///
     /// @throws CommandLineFailure if an option is invalid; the message says why
-    public CommandLineClient openClient() {
-        if (!timeout().isPositive()) {
-            throw CommandLineFailure.usage("--timeout must be at least 1ms");
+    public CommandLineClient client() {
+        if (client == null) {
+            var options = connection().clientOptions(Arguments.positive("--timeout", timeout()));
+            client = new CommandLineClient(options, timeout(Duration.ZERO), output.err());
         }
-        var retryTime = timeout == null ? Duration.ZERO : timeout;
-        return new CommandLineClient(
-                connection().clientOptions(timeout()), retryTime, output.err());
+        return client;
+    }
+
+    /// Closes the client of a command, if it has one.
+    public static void close(CommandSpec command) {
+        if (command.userObject() instanceof ClientCommandOptions own && own.client != null) {
+            own.client.close();
+            own.client = null;
+        }
+        command.mixins().values().forEach(ClientCommandOptions::close);
     }
 }

@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.balsa.cli.terminal.Arguments;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
@@ -148,18 +149,14 @@ public final class SimulateCommand implements Callable<Integer> {
         if ((isOfAutopilot && isOfBackup) || (isOfRecovery && (isOfAutopilot || isOfBackup))) {
             throw CommandLineFailure.usage("use either --autopilot, --backup or --recovery");
         }
-        if (threads < 1) {
-            throw CommandLineFailure.usage("--threads must be at least 1");
-        }
+        Arguments.atLeastOne("--threads", threads);
         if (threads > threadsThatFit()) {
             throw CommandLineFailure.usage(
                     ("--threads %d needs a heap of %d MiB: use at most %d,"
                                     + " or raise -Xmx in BALSA_JAVA_OPTS")
                             .formatted(threads, threads * SEED_MIB, threadsThatFit()));
         }
-        if (seeds != null && seeds < 1) {
-            throw CommandLineFailure.usage("--seeds must be at least 1");
-        }
+        Arguments.atLeastOne("--seeds", seeds);
         if (duration != null && !duration.isPositive()) {
             throw CommandLineFailure.usage("--duration must be longer than 0");
         }

@@ -34,7 +34,8 @@ public final class SnapshotCommand {
                     Path file,
             @Mixin ClientCommandOptions options) {
         var output = options.output();
-        try (var client = options.openClient()) {
+        var client = options.client();
+        try {
             SnapshotSummary.save(file, out -> receive(client, out), output.err()).print(output);
         } catch (IOException failure) {
             throw SnapshotSummary.failure("cannot save " + file, failure);

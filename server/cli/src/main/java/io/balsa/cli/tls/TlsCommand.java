@@ -3,6 +3,7 @@ package io.balsa.cli.tls;
 import static java.time.ZoneOffset.UTC;
 import static java.util.Objects.requireNonNullElse;
 
+import io.balsa.cli.terminal.Arguments;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputJson;
@@ -68,10 +69,7 @@ public final class TlsCommand {
         private int days;
 
         int value() {
-            if (days < 1 || days > MAX) {
-                throw CommandLineFailure.usage("--days must be from 1 to " + MAX);
-            }
-            return days;
+            return Arguments.within("--days", days, 1, MAX);
         }
     }
 

@@ -32,6 +32,6 @@ class PortCheckIT {
     @Test
     void rejectsAPortOutOfRange() {
         assertThatThrownBy(() -> PortCheck.requireFree(List.of(1), List.of(70_000)))
-                .hasMessage("--peer-ports: 70000 is not a port");
+                .hasMessage("--peer-ports must be 1 to 65535, not 70000");
     }
 }
