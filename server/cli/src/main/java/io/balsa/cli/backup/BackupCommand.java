@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.balsa.cli.backup.RestoreCommand.TargetOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Table;
@@ -24,16 +23,13 @@ import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.concurrent.Callable;
 
 /// `balsa backup`.
 @Command(
@@ -52,18 +48,17 @@ public final class BackupCommand {
             description =
                     "Prints a key file with which members write and check a backup, but"
                             + " cannot read it.")
-    static final class BackupKeyCommand implements Callable<Integer> {
+    static final class BackupKeyCommand implements Runnable {
         @Mixin private OutputOption output = new OutputOption();
 
         @Parameters(paramLabel = "FILE", description = "The age identity that reads the backup.")
         private Path file = Path.of("");
 
         @Override
-        public Integer call() {
+        public void run() {
             try {
                 var line = BackupKeyFile.writerLine(file);
                 output.print(OutputJson.object().put("key", line), line + "\n");
-                return ExitCode.OK;
             } catch (IOException failure) {
                 throw CommandLineFailure.failed(String.valueOf(failure.getMessage()), failure);
             }
@@ -72,18 +67,13 @@ public final class BackupCommand {
 
     /// `balsa backup list`.
     @Command(name = "list", description = "Shows the times and revisions that can be restored.")
-    static final class BackupListCommand implements Callable<Integer> {
-        @Spec private CommandSpec spec = CommandSpec.create();
+    static final class BackupListCommand implements Runnable {
         @Mixin private BackupSource source = new BackupSource();
         @Mixin private OutputOption output = new OutputOption();
 
         @Override
-        public Integer call() {
-            var branches =
-                    source.use(
-                            "list",
-                            spec.commandLine().getErr(),
-                            (archive, _) -> archive.branches());
+        public void run() {
+            var branches = source.use("list", output.err(), (archive, _) -> archive.branches());
             var json = OutputJson.object();
             var spans = json.putArray("spans");
             var notices = json.putArray("notices");
@@ -116,7 +106,6 @@ public final class BackupCommand {
                 }
             }
             output.print(json, table.text() + notes);
-            return ExitCode.OK;
         }
 
         private static ObjectNode json(String timeline, Span span) {
@@ -137,8 +126,7 @@ public final class BackupCommand {
                 "Restores a backup into a scratch directory, and checks the hash of the result.",
                 "It fails if any object that it reads is missing or damaged."
             })
-    static final class BackupVerifyCommand implements Callable<Integer> {
-        @Spec private CommandSpec spec = CommandSpec.create();
+    static final class BackupVerifyCommand implements Runnable {
         @Mixin private BackupSource source = new BackupSource();
         @Mixin private TargetOptions target = new TargetOptions();
         @Mixin private OutputOption output = new OutputOption();
@@ -160,16 +148,16 @@ public final class BackupCommand {
                 @Nullable String doubt) {}
 
         @Override
-        public Integer call() {
+        public void run() {
             var wanted = target.target();
             var summary =
                     source.use(
                             "verify",
-                            spec.commandLine().getErr(),
+                            output.err(),
                             (archive, progress) -> verify(archive, wanted, progress));
             var hash = "%016x".formatted(summary.hash);
             if (summary.doubt != null) {
-                spec.commandLine().getErr().println("warning: " + summary.doubt);
+                output.err().println("warning: " + summary.doubt);
             }
             output.print(
                     OutputJson.object()
@@ -194,7 +182,6 @@ public final class BackupCommand {
                                                     + " were deleted."
                                             : "It is not authenticated, because the backup"
                                                     + " has no key."));
-            return ExitCode.OK;
         }
 
         private Summary verify(Archive archive, RestoreTarget wanted, Progress progress)

@@ -1,6 +1,5 @@
 package io.balsa.cli.backup;
 
-import io.balsa.cli.snapshot.SnapshotSummary.FileProgress;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.server.process.BackupStores;
@@ -50,9 +49,10 @@ public final class BackupSource {
     ///
     /// @param verb for the message of a failure, such as `restore`
     public <T> T use(String verb, PrintWriter err, Work<T> work) {
-        var progress = new FileProgress(Path.of("the backup"));
+
         try (var archive = BackupStores.open(new BackupLocation(url, keyFile.path()))) {
-            return ProgressBar.to(err).during(progress::step, () -> work.run(archive, progress));
+            return ProgressBar.to(err)
+                    .during("the backup", progress -> work.run(archive, progress));
         } catch (IOException failure) {
             var why = failure instanceof FileSystemException ? failure : failure.getMessage();
             throw CommandLineFailure.failed("cannot %s %s: %s".formatted(verb, url, why), failure);

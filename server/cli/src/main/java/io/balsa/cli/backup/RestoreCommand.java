@@ -6,14 +6,11 @@ import io.balsa.cli.backup.BackupSource.KeyFileOption;
 import io.balsa.cli.config.ConfigOptions;
 import io.balsa.cli.snapshot.SnapshotCommand.ChecksumOption;
 import io.balsa.cli.snapshot.SnapshotSummary;
-import io.balsa.cli.snapshot.SnapshotSummary.FileProgress;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
-import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.PointInTime;
-import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.raft.transport.PrintableText;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
@@ -28,17 +25,14 @@ import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /// `balsa restore`.
@@ -49,8 +43,7 @@ import java.util.stream.Stream;
             "Run it with the configuration that the member will use. Then start the member, and",
             "let the others join it with --join."
         })
-public final class RestoreCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
+public final class RestoreCommand implements Runnable {
 
     @Parameters(
             arity = "1..*",
@@ -112,7 +105,7 @@ public final class RestoreCommand implements Callable<Integer> {
     @Mixin private OutputOption output = new OutputOption();
 
     @Override
-    public Integer call() {
+    public void run() {
         if (keepsRevisions && startRevision != null) {
             throw CommandLineFailure.usage("use either --keep-revisions or --start-revision");
         }
@@ -120,18 +113,17 @@ public final class RestoreCommand implements Callable<Integer> {
         var source =
                 new ClusterRestore.Source(
                         locations, keyFile.path(), target.target(), hashCheck.checksum());
-        var err = spec.commandLine().getErr();
-        var progress = new FileProgress(Path.of("the source"));
+        var err = output.err();
+
         try {
             var result =
-                    ProgressBar.to(err)
-                            .during(progress::step, () -> restore(source, config, progress));
+                    output.progress()
+                            .during("the source", progress -> restore(source, config, progress));
             Stream.concat(result.warnings().stream(), result.summary().flaws().stream())
                     .forEach(line -> err.println("warning: " + PrintableText.of(line)));
             result.missing().forEach(line -> err.println("missing: " + PrintableText.of(line)));
             err.flush();
             output.print(json(result, config), text(result, config));
-            return ExitCode.OK;
         } catch (IOException failure) {
             throw SnapshotSummary.failure("cannot restore " + locations.getFirst(), failure);
         }

@@ -48,7 +48,6 @@ public final class BenchCommand implements Callable<Integer> {
     private static final int CONNECTIONS_MAX = 1_024;
     private static final int VALUE_BYTES_MAX = 64 << 20;
     private static final long NO_LIMIT = Long.MAX_VALUE;
-    private static final String START_OF_LINE = "\r\033[K";
 
     enum Operation {
         PUT,
@@ -223,21 +222,11 @@ public final class BenchCommand implements Callable<Integer> {
     /// Runs a loop, with its progress in place on a terminal, and otherwise line by line.
     private BenchResult phase(String name, ClosedLoop<?, ?> loop, long nanosMax, long requestsMax)
             throws InterruptedException {
-        var isInPlace = Terminal.isInteractive();
-        var err = output.err();
+        var bar = output.progress();
+        var isShown = progress || Terminal.isErrorInteractive();
         var result =
-                loop.run(
-                        nanosMax,
-                        requestsMax,
-                        line -> {
-                            if (isInPlace || progress) {
-                                err.printf(isInPlace ? START_OF_LINE + "%s" : "%s%n", name + line)
-                                        .flush();
-                            }
-                        });
-        if (isInPlace) {
-            err.append(START_OF_LINE).flush();
-        }
+                loop.run(nanosMax, requestsMax, isShown ? line -> bar.show(name + line) : _ -> {});
+        bar.clear();
         return result;
     }
 

@@ -5,7 +5,6 @@ import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.Arguments;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.OutputJson;
-import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.client.admin.MemberAddress;
 import io.balsa.client.admin.MemberStatus;
 
@@ -52,9 +51,7 @@ public final class ClusterCommand {
         client.awaitAnyMember();
         var first =
                 client.admin().init(endpoints.getFirst(), members == null ? List.of() : members);
-        MembershipFormatter.print(
-                client.await(() -> ProgressBar.Step.of("bootstrapping the cluster"), first),
-                options);
+        MembershipFormatter.print(client.await("bootstrapping the cluster", first), options);
     }
 
     @Command(

@@ -3,7 +3,10 @@ package io.balsa.cli.cluster;
 import static java.util.Comparator.comparingLong;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.balsa.cli.member.CommandLineClient;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.client.Endpoint;
 import io.balsa.client.admin.ClusterHealth.Problem;
 import io.balsa.client.admin.Member;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The status of all members, requested at the same time.
 ///
@@ -32,6 +36,23 @@ record ClusterStatus(List<Report> reports) {
         record Known(Endpoint endpoint, MemberStatus status) implements Report {}
 
         record Unreachable(Endpoint endpoint, String reason) implements Report {}
+
+        default ObjectNode json() {
+            var json = OutputJson.object().put("endpoint", endpoint().toString());
+            return switch (this) {
+                case Unreachable(_, var reason) -> json.put("unreachable", reason);
+                case Known(_, var status) -> {
+                    json.put("member", status.self().id());
+                    json.put("role", MembershipFormatter.role(status.role()));
+                    if (status.hasLeader()) {
+                        json.put("leader", status.leaderId());
+                    }
+                    yield json.put("term", status.term())
+                            .put("commit_index", status.commitIndex())
+                            .put("applied_index", status.appliedIndex());
+                }
+            };
+        }
     }
 
     /// Never fails: a member that times out is reported as unreachable.
@@ -95,10 +116,13 @@ record ClusterStatus(List<Report> reports) {
     }
 
     List<MemberStatus> statuses() {
+        return known().map(Report.Known::status).toList();
+    }
+
+    private Stream<Report.Known> known() {
         return reports.stream()
                 .filter(Report.Known.class::isInstance)
-                .map(report -> ((Report.Known) report).status())
-                .toList();
+                .map(Report.Known.class::cast);
     }
 
     /// The endpoints that have responded, the leader's first.
@@ -115,12 +139,7 @@ record ClusterStatus(List<Report> reports) {
     /// Finds two endpoints that both serve requests, although the leader of one is no member for
     /// the other. No cluster can report this itself.
     Optional<Problem> separateClusters() {
-        var ready =
-                reports.stream()
-                        .filter(Report.Known.class::isInstance)
-                        .map(Report.Known.class::cast)
-                        .filter(report -> report.status().isReady())
-                        .toList();
+        var ready = known().filter(report -> report.status().isReady()).toList();
         for (var one : ready) {
             for (var other : ready) {
                 if (other.status()

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.balsa.cli.cluster.ClusterStatus.Report;
 import io.balsa.cli.member.CommandLineClient;
-import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.client.Endpoint;
 import io.balsa.client.admin.MemberStatus;
@@ -17,6 +16,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +48,7 @@ final class ClusterStatusWatcher {
         client.endpoints().forEach(this::follow);
         for (var left = lines; left > 0 && !output.isClosed(); left--) {
             var report = next();
-            output.printLine(json(report), text(report));
+            output.printLine(json(report).put("unix_ms", System.currentTimeMillis()), text(report));
         }
     }
 
@@ -68,7 +68,7 @@ final class ClusterStatusWatcher {
 
     private synchronized void offer(Report report) {
         var last = shown.get(report.endpoint());
-        if (last != null && isSame(last.report(), report)) {
+        if (last != null && json(last.report()).equals(json(report))) {
             pending.remove(report.endpoint());
         } else {
             pending.put(report.endpoint(), report);
@@ -99,31 +99,11 @@ final class ClusterStatusWatcher {
         var last = shown.get(report.endpoint());
         return last == null
                 || now - last.nanos() >= PROGRESS_NANOS
-                || !(last.report() instanceof Report.Known(_, var before)
-                        && report instanceof Report.Known(_, var after)
-                        && isOnlyProgress(before, after));
+                || !withoutProgress(last.report()).equals(withoutProgress(report));
     }
 
-    private static boolean isOnlyProgress(MemberStatus before, MemberStatus after) {
-        return before.term() == after.term()
-                && before.role() == after.role()
-                && before.leaderId() == after.leaderId()
-                && MembershipFormatter.voters(before.membership())
-                        .equals(MembershipFormatter.voters(after.membership()))
-                && MembershipFormatter.learners(before.membership())
-                        .equals(MembershipFormatter.learners(after.membership()));
-    }
-
-    private static boolean isSame(Report one, Report other) {
-        return switch (one) {
-            case Report.Unreachable(_, var reason) ->
-                    other instanceof Report.Unreachable(_, var again) && reason.equals(again);
-            case Report.Known(_, var before) ->
-                    other instanceof Report.Known(_, var after)
-                            && isOnlyProgress(before, after)
-                            && before.commitIndex() == after.commitIndex()
-                            && before.appliedIndex() == after.appliedIndex();
-        };
+    private static ObjectNode withoutProgress(Report report) {
+        return json(report).remove(List.of("commit_index", "applied_index"));
     }
 
     private static String text(Report report) {
@@ -156,24 +136,11 @@ final class ClusterStatusWatcher {
     }
 
     private static ObjectNode json(Report report) {
-        var json = OutputJson.object().put("endpoint", report.endpoint().toString());
-        json.put("unix_ms", System.currentTimeMillis());
-        switch (report) {
-            case Report.Known(_, var status) -> {
-                json.put("member", status.self().id())
-                        .put("role", MembershipFormatter.role(status.role()));
-                if (status.hasLeader()) {
-                    json.put("leader", status.leaderId());
-                }
-                json.put("term", status.term())
-                        .put("commit_index", status.commitIndex())
-                        .put("applied_index", status.appliedIndex());
-                MembershipFormatter.voters(status.membership())
-                        .forEach(json.putArray("voters")::add);
-                MembershipFormatter.learners(status.membership())
-                        .forEach(json.putArray("learners")::add);
-            }
-            case Report.Unreachable(_, var reason) -> json.put("unreachable", reason);
+        var json = report.json();
+        if (report instanceof Report.Known(_, var status)) {
+            MembershipFormatter.voters(status.membership()).forEach(json.putArray("voters")::add);
+            MembershipFormatter.learners(status.membership())
+                    .forEach(json.putArray("learners")::add);
         }
         return json;
     }

@@ -12,24 +12,21 @@ import io.balsa.client.admin.Membership;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
 
 /// Waits until a new or moved member responds to the leader and has replicated all entries that the
 /// leader had when the wait began; and, if it is to be promoted, until it is a voter.
 final class LearnerCatchUpWait {
-    private static final long PERIOD_MILLIS = 100;
+    private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final Executor LATER =
-            CompletableFuture.delayedExecutor(PERIOD_MILLIS, MILLISECONDS);
 
     private final CommandLineClient client;
     private final long id;
     private final boolean isToVote;
     private final long startNanos = System.nanoTime();
-    private final CompletableFuture<Membership> end = new CompletableFuture<>();
     private long goal;
     private volatile ProgressBar.Step step = ProgressBar.Step.of("waiting for the member");
-    private volatile String lastStatus = "no leader was found";
+    private String lastStatus = "no leader was found";
 
     LearnerCatchUpWait(CommandLineClient client, long id, boolean isToVote) {
         this.client = client;
@@ -41,48 +38,24 @@ final class LearnerCatchUpWait {
     ///
     /// @throws CommandLineFailure if it takes too long; the message shows the progress
     Membership await(Duration catchUpTimeout) {
-        poll(catchUpTimeout);
-        return client.await(() -> step, end);
+        return client.await(() -> step, CompletableFuture.supplyAsync(() -> poll(catchUpTimeout)));
     }
 
-    private void poll(Duration catchUpTimeout) {
-        var _ =
-                ClusterStatus.of(client, TIMEOUT)
-                        .whenComplete((clusterStatus, thrown) -> {
-                            if (thrown != null) {
-                                end.completeExceptionally(thrown);
-                                return;
-                            }
-                            onClusterStatus(clusterStatus);
-                            if (end.isDone()) {
-                                return;
-                            }
-                            if (System.nanoTime() - startNanos > catchUpTimeout.toNanos()) {
-                                end.completeExceptionally(timedOut(catchUpTimeout));
-                            } else {
-                                LATER.execute(() -> poll(catchUpTimeout));
-                            }
-                        });
-    }
-
-    private void onClusterStatus(ClusterStatus clusterStatus) {
-        clusterStatus
-                .leader()
-                .ifPresent(leader -> {
-                    goal = goal == 0 ? leader.lastEntry().index() : goal;
-                    clusterStatus
-                            .member(id)
-                            .ifPresent(member -> {
-                                onFollower(member);
-                                var hasAll =
-                                        clusterStatus.isLeader(id)
-                                                || (hasContact(member)
-                                                        && matchedIndex(member) >= goal);
-                                if (hasAll && (member.isVoter() || !isToVote)) {
-                                    end.complete(leader.membership());
-                                }
-                            });
-                });
+    private Membership poll(Duration catchUpTimeout) {
+        do {
+            var status = ClusterStatus.of(client, TIMEOUT).join();
+            var leader = status.leader().orElse(null);
+            var member = status.member(id).orElse(null);
+            if (leader != null && member != null) {
+                goal = goal == 0 ? leader.lastEntry().index() : goal;
+                var hasAll = status.isLeader(id) || hasCaughtUp(member);
+                if (hasAll && (member.isVoter() || !isToVote)) {
+                    return leader.membership();
+                }
+            }
+            LockSupport.parkNanos(PERIOD_NANOS);
+        } while (System.nanoTime() - startNanos < catchUpTimeout.toNanos());
+        throw timedOut(catchUpTimeout);
     }
 
     /// Whether the follower has responded to a message sent after the wait began.
@@ -94,12 +67,9 @@ final class LearnerCatchUpWait {
                 .isPresent();
     }
 
-    private static long matchedIndex(Member member) {
-        return member.follower().map(Follower::matchedIndex).orElse(0L);
-    }
-
-    private void onFollower(Member member) {
-        var matched = matchedIndex(member);
+    /// Also notes its progress.
+    private boolean hasCaughtUp(Member member) {
+        long matched = member.follower().map(Follower::matchedIndex).orElse(0L);
         var text =
                 member.follower().map(Follower::phase).orElse(null) == Follower.Phase.SNAPSHOT
                         ? "member %d is receiving a snapshot".formatted(id)
@@ -110,6 +80,7 @@ final class LearnerCatchUpWait {
                         ? "it has %d of %d entries".formatted(matched, goal)
                         : "it is not responding: is it running and listening on %s?"
                                 .formatted(member.address().peerAddress());
+        return hasContact(member) && matched >= goal;
     }
 
     private CommandLineFailure timedOut(Duration catchUpTimeout) {

@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.client.admin.Follower;
 
 import java.time.Duration;
@@ -33,9 +32,7 @@ final class MembershipChangeChecks {
         var start = System.nanoTime();
         while (true) {
             var clusterStatus =
-                    client.await(
-                            () -> ProgressBar.Step.of("looking for the leader"),
-                            ClusterStatus.of(client, TIMEOUT));
+                    client.await("looking for the leader", ClusterStatus.of(client, TIMEOUT));
             var waited = Duration.ofNanos(System.nanoTime() - start);
             if (clusterStatus.statuses().stream()
                     .anyMatch(status -> status.hasLeader() && status.term() >= term)) {

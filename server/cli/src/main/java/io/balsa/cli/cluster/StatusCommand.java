@@ -9,7 +9,6 @@ import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.member.FailureAdvice;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.OutputJson;
-import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.cli.terminal.Table;
 import io.balsa.client.Endpoint;
 import io.balsa.client.admin.MemberStatus;
@@ -45,14 +44,13 @@ public final class StatusCommand implements Callable<Integer> {
 
     private static ClusterStatus query(CommandLineClient client) {
         return client.await(
-                () -> ProgressBar.Step.of("querying all members"),
-                ClusterStatus.of(client, client.connectTimeout()));
+                "querying all members", ClusterStatus.of(client, client.connectTimeout()));
     }
 
     private int report(CommandLineClient client, ClusterStatus clusterStatus) {
         var verdict =
                 client.await(
-                        () -> ProgressBar.Step.of("querying the cluster's health"),
+                        "querying the cluster's health",
                         HealthSummary.of(client, clusterStatus.responsiveEndpoints()));
         var health =
                 verdict.map(own -> clusterStatus.separateClusters().map(own::with).orElse(own));
@@ -133,25 +131,15 @@ public final class StatusCommand implements Callable<Integer> {
     private static ArrayNode endpoints(ClusterStatus clusterStatus) {
         var all = OutputJson.array();
         for (var report : clusterStatus.reports()) {
-            var member = all.addObject().put("endpoint", report.endpoint().toString());
-            switch (report) {
-                case Report.Known(_, var status) -> {
-                    member.put("member", status.self().id());
-                    member.put("name", status.self().name());
-                    member.put("role", MembershipFormatter.role(status.role()));
-                    if (status.hasLeader()) {
-                        member.put("leader", status.leaderId());
-                    }
-                    member.put("term", status.term())
-                            .put("commit_index", status.commitIndex())
-                            .put("applied_index", status.appliedIndex())
-                            .put("last_index", status.lastEntry().index())
-                            .put("ready", status.isReady())
-                            .put("disk", MembershipFormatter.disk(status.disk()))
-                            .put("version", status.version());
-                    member.set("membership", MembershipFormatter.json(status.membership()));
-                }
-                case Report.Unreachable(_, var reason) -> member.put("unreachable", reason);
+            var member = report.json();
+            all.add(member);
+            if (report instanceof Report.Known(_, var status)) {
+                member.put("name", status.self().name())
+                        .put("last_index", status.lastEntry().index())
+                        .put("ready", status.isReady())
+                        .put("disk", MembershipFormatter.disk(status.disk()))
+                        .put("version", status.version());
+                member.set("membership", MembershipFormatter.json(status.membership()));
             }
         }
         return all;

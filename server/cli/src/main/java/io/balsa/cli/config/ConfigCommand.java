@@ -3,7 +3,6 @@ package io.balsa.cli.config;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Table;
@@ -23,7 +22,6 @@ import picocli.CommandLine.Parameters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -43,7 +41,7 @@ public final class ConfigCommand {
                 "Takes the options of serve, but starts nothing. Prints errors one per line,",
                 "and exits with 2 if there are any."
             })
-    public static final class CheckCommand implements Callable<Integer> {
+    public static final class CheckCommand implements Runnable {
         @Parameters(
                 index = "0",
                 arity = "0..1",
@@ -64,16 +62,15 @@ public final class ConfigCommand {
         private boolean isToml;
 
         @Override
-        public Integer call() {
+        public void run() {
             try {
                 var config = ConfigReader.read(file, options.overrides());
                 OptionalLibraries.load(config);
                 if (isQuiet) {
-                    return ExitCode.OK;
+                    return;
                 }
                 var settings = config.effective();
                 output.print(json(settings), isToml ? toml(settings) : table(settings));
-                return ExitCode.OK;
             } catch (ConfigException | IOException failure) {
                 throw CommandLineFailure.usage(String.valueOf(failure.getMessage()));
             }
@@ -116,7 +113,7 @@ public final class ConfigCommand {
                 "Prints a working configuration file that documents every key.",
                 "balsa config example > config.toml; balsa serve --config config.toml"
             })
-    public static final class ExampleCommand implements Callable<Integer> {
+    public static final class ExampleCommand implements Runnable {
         private static final String HEAD =
                 """
                 # The configuration of a Balsa member. As it is, it starts a cluster of one:
@@ -133,7 +130,7 @@ public final class ConfigCommand {
         @Mixin private OutputOption output = new OutputOption();
 
         @Override
-        public Integer call() {
+        public void run() {
             var toml = new StringBuilder(HEAD);
             var section = "";
             for (var setting : Settings.documented()) {
@@ -152,7 +149,6 @@ public final class ConfigCommand {
                         .append('\n');
             }
             output.print(OutputJson.object().put("toml", toml.toString()), toml.toString());
-            return ExitCode.OK;
         }
     }
 }

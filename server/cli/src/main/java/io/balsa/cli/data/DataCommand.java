@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 
 import io.balsa.cli.snapshot.SnapshotSummary;
-import io.balsa.cli.snapshot.SnapshotSummary.FileProgress;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputJson;
@@ -33,6 +32,7 @@ import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.transport.PrintableText;
 import io.balsa.server.config.ServerConfig.LogKind;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 import io.balsa.server.startup.LogDirectories;
 import io.balsa.server.startup.StoppedMembers;
@@ -473,8 +473,6 @@ public final class DataCommand {
                 "The last writes in it may never have been committed."
             })
     static final class SalvageCommand implements Callable<Integer> {
-        @Spec private CommandSpec spec = CommandSpec.create();
-
         @Parameters(
                 arity = "2..*",
                 paramLabel = "DIR... FILE",
@@ -488,12 +486,11 @@ public final class DataCommand {
 
         @Override
         public Integer call() {
-            var command = spec.commandLine();
+
             try {
-                SnapshotSummary.save(paths.getLast(), this::writeWithProgress, command.getErr())
+                SnapshotSummary.save(paths.getLast(), this::writeWithProgress, output.err())
                         .print(output);
-                missing.forEach(
-                        line -> command.getErr().println("missing: " + PrintableText.of(line)));
+                missing.forEach(line -> output.err().println("missing: " + PrintableText.of(line)));
                 return ExitCode.OK;
             } catch (IOException failure) {
                 throw DataCommand.cannot("salvage", paths.getFirst(), failure);
@@ -501,13 +498,14 @@ public final class DataCommand {
         }
 
         private void writeWithProgress(OutputStream out) throws IOException {
-            var progress = new FileProgress(paths.getLast());
             missing.addAll(
-                    ProgressBar.to(spec.commandLine().getErr())
-                            .during(progress::step, () -> writeTo(out, progress)));
+                    output.progress()
+                            .during(
+                                    paths.getLast().getFileName(),
+                                    progress -> writeTo(out, progress)));
         }
 
-        private List<String> writeTo(OutputStream out, FileProgress progress) throws IOException {
+        private List<String> writeTo(OutputStream out, Progress progress) throws IOException {
             return StoppedMembers.salvage(
                     paths.subList(0, paths.size() - 1),
                     requireNonNull(paths.getLast().toAbsolutePath().getParent()),

@@ -18,6 +18,7 @@ import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.admin.AsyncAdmin;
 import io.balsa.client.admin.MemberStatus.Role;
+import io.balsa.raft.log.disk.FileDisk;
 
 import org.jspecify.annotations.Nullable;
 
@@ -201,17 +202,13 @@ final class Demo {
         try {
             for (var read = System.in.read(); read >= 0; read = System.in.read()) {
                 if (read == '\n' && isReady) {
-                    restartDead();
+                    for (var member : members) {
+                        restart(member);
+                    }
                 }
             }
         } catch (IOException failure) {
             printer.announce("cannot restart it: " + failure.getMessage());
-        }
-    }
-
-    private void restartDead() throws IOException {
-        for (var member : members) {
-            restart(member);
         }
     }
 
@@ -229,23 +226,16 @@ final class Demo {
         printer.announce("stopping");
         processes.values().forEach(MemberProcess::stop);
         processes.values().forEach(process -> process.awaitEnd(STOP_NANOS_MAX));
-        if (temporary != null) {
-            delete(temporary);
+        try {
+            if (temporary != null) {
+                FileDisk.deleteDirectory(temporary);
+            }
+        } catch (IOException failure) {
+            printer.announce("cannot delete the data: " + failure);
         }
         printer.announce("stopped");
         if (!hasFailed) {
             Runtime.getRuntime().halt(ExitCode.OK); // Ctrl-C is the normal way to stop the demo.
-        }
-    }
-
-    /// Deletes a temporary directory recursively, on a best-effort basis.
-    private static void delete(Path directory) {
-        try (var all = Files.walk(directory)) {
-            for (var path : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
-        } catch (IOException _) {
-            // Left in the system's temporary directory.
         }
     }
 

@@ -6,7 +6,6 @@ import static java.util.Objects.requireNonNullElse;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.PointInTime;
-import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.client.admin.TimeMark;
 import io.balsa.kv.store.command.RevisionTimes;
 import io.balsa.kv.store.command.RevisionTimes.Mark;
@@ -59,7 +58,7 @@ record ClusterTimes(RevisionTimes times) {
         var all = CompletableFuture.allOf(requests).exceptionally(_ -> null);
         var late = CompletableFuture.delayedExecutor(STRAGGLER_MILLIS, TimeUnit.MILLISECONDS);
         client.await(
-                () -> ProgressBar.Step.of("reading the times of revisions"),
+                "reading the times of revisions",
                 CompletableFuture.anyOf(all, first.thenRunAsync(() -> {}, late)));
         return new ClusterTimes(
                 Collections.max(records, Comparator.comparingLong(each -> each.last().revision())));

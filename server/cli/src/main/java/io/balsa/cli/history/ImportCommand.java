@@ -10,7 +10,6 @@ import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.client.Bytes;
 import io.balsa.client.KeyValue;
@@ -29,7 +28,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 
 /// `balsa import FILE`.
 @Command(
@@ -39,7 +37,7 @@ import java.util.concurrent.Callable;
             "It keeps a key that exists with another value, and then exits with 1.",
             "An import that was interrupted can be repeated."
         })
-public final class ImportCommand implements Callable<Integer> {
+public final class ImportCommand implements Runnable {
     /// The conflicting keys to name.
     private static final int CONFLICTS_SHOWN = 50;
 
@@ -66,7 +64,7 @@ public final class ImportCommand implements Callable<Integer> {
     private long unchanged;
 
     @Override
-    public Integer call() {
+    public void run() {
         if (rename.size() != 2) {
             throw CommandLineFailure.usage("--rename may be given only once");
         }
@@ -90,7 +88,7 @@ public final class ImportCommand implements Callable<Integer> {
                 }
             }
             writer.flush();
-            return report(writer.written());
+            report(writer.written());
         } catch (NoSuchFileException missing) {
             throw CommandLineFailure.failed(file + " does not exist", missing);
         } catch (IOException failure) {
@@ -128,7 +126,7 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private int report(long written) {
+    private void report(long written) {
         var json = OutputJson.object().put("written", written).put("unchanged", unchanged);
         var keys = json.put("conflicts", conflicts).putArray("first_conflicts");
         var text = new StringBuilder();
@@ -142,6 +140,5 @@ public final class ImportCommand implements Callable<Integer> {
             throw CommandLineFailure.failed("keys that were kept with another value: " + conflicts)
                     .hint("Add --overwrite to replace them.");
         }
-        return ExitCode.OK;
     }
 }

@@ -9,7 +9,6 @@ import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.PointInTime;
 import io.balsa.cli.terminal.Table;
@@ -31,7 +30,6 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 
@@ -44,7 +42,7 @@ import java.util.stream.Collectors;
             "A key that changes meanwhile is not written, and the command exits with 1.",
             "It skips keys whose lease has ended, or that have got another lease since."
         })
-public final class RevertCommand implements Callable<Integer> {
+public final class RevertCommand implements Runnable {
     /// The changes to show before the confirmation.
     private static final int PREVIEW_MAX = 50;
 
@@ -81,7 +79,7 @@ public final class RevertCommand implements Callable<Integer> {
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();
 
     @Override
-    public Integer call() {
+    public void run() {
         var bytes = Bytes.of(prefix);
         var client = options.client();
         var past =
@@ -100,10 +98,10 @@ public final class RevertCommand implements Callable<Integer> {
         options.output().printText(preview(plan, past.revision()));
         if (isDryRun || plan.writes().isEmpty()) {
             options.print(json.put("written", 0), "");
-            return ExitCode.OK;
+            return;
         }
         confirm();
-        return report(plan.execute(client), present.revision(), json);
+        report(plan.execute(client), present.revision(), json);
     }
 
     private PastKeys inBackup(CommandLineClient client, Bytes bytes) {
@@ -192,7 +190,7 @@ public final class RevertCommand implements Callable<Integer> {
     }
 
     /// @param before the revision that the plan started from
-    private int report(RevertPlan.Outcome outcome, long before, ObjectNode json) {
+    private void report(RevertPlan.Outcome outcome, long before, ObjectNode json) {
         var conflicts = json.put("written", outcome.written()).putArray("conflicts");
         var text = new StringBuilder();
         for (var key : outcome.conflicts()) {
@@ -209,7 +207,6 @@ public final class RevertCommand implements Callable<Integer> {
                                     + outcome.conflicts().size())
                     .hint("Run the command again to see their changes.");
         }
-        return ExitCode.OK;
     }
 
     /// The writes that turn the present keys of a range into their past.

@@ -9,7 +9,6 @@ import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputJson;
-import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.client.recipes.HeldLock;
 
 import java.util.List;
@@ -105,7 +104,7 @@ final class CommandUnderLock {
                         });
         try {
             return client.await(
-                    () -> ProgressBar.Step.of("waiting for " + name),
+                    "waiting for " + name,
                     CompletableFuture.anyOf(lock, interruption, timeout())
                             .thenApply(HeldLock.class::cast));
         } catch (CommandLineFailure failure) {

@@ -107,7 +107,7 @@ public final class CommandLineClient implements AutoCloseable {
         } else {
             awaitCluster();
         }
-        return await(() -> ProgressBar.Step.of("reading"), request.apply(client.asyncKeys()));
+        return await("reading", request.apply(client.asyncKeys()));
     }
 
     /// Sends a key-value request.
@@ -116,7 +116,7 @@ public final class CommandLineClient implements AutoCloseable {
     /// @throws CommandLineFailure if the request fails
     public <T> T keys(String what, Function<AsyncKeys, CompletableFuture<T>> request) {
         awaitCluster();
-        return await(() -> ProgressBar.Step.of(what), request.apply(client.asyncKeys()));
+        return await(what, request.apply(client.asyncKeys()));
     }
 
     /// Sends a lease request.
@@ -125,7 +125,7 @@ public final class CommandLineClient implements AutoCloseable {
     /// @throws CommandLineFailure if the request fails
     public <T> T leases(String what, Function<AsyncLeases, CompletableFuture<T>> request) {
         awaitCluster();
-        return await(() -> ProgressBar.Step.of(what), request.apply(client.asyncLeases()));
+        return await(what, request.apply(client.asyncLeases()));
     }
 
     /// Sends a request about users and roles.
@@ -134,7 +134,7 @@ public final class CommandLineClient implements AutoCloseable {
     /// @throws CommandLineFailure if the request fails
     public <T> T users(String what, Function<AsyncUsers, CompletableFuture<T>> request) {
         awaitCluster();
-        return await(() -> ProgressBar.Step.of(what), request.apply(client.asyncUsers()));
+        return await(what, request.apply(client.asyncUsers()));
     }
 
     /// Locks and elections.
@@ -151,7 +151,7 @@ public final class CommandLineClient implements AutoCloseable {
     /// @throws CommandLineFailure if the request fails
     public <T> T admin(String what, Function<AsyncAdmin, CompletableFuture<T>> request) {
         awaitCluster();
-        return await(() -> ProgressBar.Step.of(what), request.apply(client.asyncAdmin()));
+        return await(what, request.apply(client.asyncAdmin()));
     }
 
     /// Sends a request about members or alarms, in etcd's API.
@@ -161,7 +161,7 @@ public final class CommandLineClient implements AutoCloseable {
     public <T> T maintenance(
             String what, Function<AsyncMaintenance, CompletableFuture<T>> request) {
         awaitCluster();
-        return await(() -> ProgressBar.Step.of(what), request.apply(client.asyncMaintenance()));
+        return await(what, request.apply(client.asyncMaintenance()));
     }
 
     /// For requests whose failure should not end the command.
@@ -241,6 +241,11 @@ public final class CommandLineClient implements AutoCloseable {
         }
     }
 
+    /// @param what the activity for the progress bar, such as `connecting`
+    public <T> T await(String what, CompletableFuture<T> response) {
+        return await(() -> ProgressBar.Step.of(what), response);
+    }
+
     private CommandLineFailure explain(ExecutionException failure) {
         return switch (failure.getCause()) {
             case CommandLineFailure known -> known;
@@ -265,9 +270,7 @@ public final class CommandLineClient implements AutoCloseable {
             }
             known.ifPresent(status -> leaderless.add("member " + status.self().id()));
         }
-        return leaderless.isEmpty()
-                ? explained
-                : FailureAdvice.leaderless(failure, String.join(", ", leaderless));
+        return leaderless.isEmpty() ? explained : FailureAdvice.leaderless(failure, leaderless);
     }
 
     private CompletableFuture<Optional<MemberStatus>> knowsALeader(Endpoint endpoint) {
@@ -296,7 +299,7 @@ public final class CommandLineClient implements AutoCloseable {
     private Endpoint connect(Predicate<MemberStatus> isWanted) {
         while (true) {
             try {
-                return await(() -> ProgressBar.Step.of("connecting"), first(isWanted));
+                return await("connecting", first(isWanted));
             } catch (CommandLineFailure failure) {
                 if (failure.exitCode() != ExitCode.UNREACHABLE || !pauseBeforeRetry()) {
                     throw failure;

@@ -20,26 +20,24 @@ public final class FailureAdvice {
     private FailureAdvice() {}
 
     static CommandLineFailure explain(CallFailure failure) {
-        var details =
-                new CommandLineFailure.Details(
-                        failure.reason().name().toLowerCase(Locale.ROOT),
-                        failure.member().map(Endpoint::toString).orElse(null),
-                        hint(failure),
-                        failure.mayHaveBeenApplied());
-        return CommandLineFailure.of(
-                exitCode(failure), "" + failure.getMessage(), details, failure);
+        return explain(failure, "", hint(failure));
     }
 
     /// The failure of a call that timed out because these members have no leader.
-    static CommandLineFailure leaderless(CallFailure failure, String members) {
+    static CommandLineFailure leaderless(CallFailure failure, List<String> members) {
+        var more = ". No leader is known to %s.".formatted(String.join(", ", members));
+        return explain(failure, more, hint(FailureReason.NO_LEADER));
+    }
+
+    private static CommandLineFailure explain(CallFailure failure, String more, String hint) {
         var details =
                 new CommandLineFailure.Details(
                         failure.reason().name().toLowerCase(Locale.ROOT),
                         failure.member().map(Endpoint::toString).orElse(null),
-                        hint(FailureReason.NO_LEADER),
+                        hint,
                         failure.mayHaveBeenApplied());
-        var message = "%s. No leader is known to %s.".formatted(failure.getMessage(), members);
-        return CommandLineFailure.of(exitCode(failure), message, details, failure);
+        return CommandLineFailure.of(
+                exitCode(failure), failure.getMessage() + more, details, failure);
     }
 
     /// The failure when no member responded.

@@ -478,11 +478,6 @@ final class EtcdSettings {
             }
         }
 
-        /// The addresses of the URLs that are not Unix sockets.
-        List<Address> tcpAddresses() {
-            return urls.stream().filter(url -> !url.isUnix()).map(ListenUrl::address).toList();
-        }
-
         /// Of a member's advertised peer URLs, the one that the others connect to.
         ///
         /// @throws CommandLineFailure if they are not peer URLs

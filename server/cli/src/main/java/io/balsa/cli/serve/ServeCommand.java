@@ -10,9 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -28,7 +26,6 @@ import java.util.concurrent.Callable;
             "With -o json, its log has one JSON object per line."
         })
 public final class ServeCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
 
     @Option(
             names = {"-c", "--config"},
@@ -51,11 +48,10 @@ public final class ServeCommand implements Callable<Integer> {
     public Integer call() {
         ProcessShutdown.onOutOfMemory();
 
-        var err = spec.commandLine().getErr();
         return new ForegroundMember(
                         config,
                         () -> withLogFormat(options.overrides(), output),
-                        err,
+                        output.err(),
                         false,
                         exitsOnStdinEof)
                 .run(read -> EtcdDataDirectory.checkIsNotOne(read.node().dataDirectory()));

@@ -27,9 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -58,8 +56,6 @@ public final class SimulateCommand implements Callable<Integer> {
 
     /// The heap to reserve for each seed in progress. A typical one retains about 10 MiB.
     private static final long SEED_MIB = 32;
-
-    @Spec private CommandSpec spec = CommandSpec.create();
 
     @Option(
             names = "--seed",
@@ -108,6 +104,8 @@ public final class SimulateCommand implements Callable<Integer> {
 
     @Mixin private OutputOption output = new OutputOption();
 
+    private final long startNanos = System.nanoTime();
+
     private Plan plan(long number) {
         if (isOfBackup) {
             return Plan.ofBackup(number);
@@ -129,9 +127,8 @@ public final class SimulateCommand implements Callable<Integer> {
             return report.violation() == null ? ExitCode.OK : ExitCode.FAILED;
         }
         var runner = new SeedRunner(number -> ServerSimulation.run(plan(number)).summary(), first);
-        var progress = new ProgressLine(spec.commandLine().getErr(), runner);
-        progress.showUntil(runner.start(threads, mayContinue(progress)));
-        var summary = new Summary(first, runner.passed(), runner.coverage(), progress.elapsed());
+        showProgress(runner, runner.start(threads, mayContinue()));
+        var summary = new Summary(first, runner.passed(), runner.coverage(), elapsed());
         output.printText(summary.text());
         var json = summary.json();
         var failed = runner.failure();
@@ -170,12 +167,11 @@ public final class SimulateCommand implements Callable<Integer> {
         return Math.max(1, (Runtime.getRuntime().maxMemory() >> 20) / SEED_MIB);
     }
 
-    private LongPredicate mayContinue(ProgressLine progress) {
+    private LongPredicate mayContinue() {
         var isOneSeed = seed != null && duration == null;
         long seedsMax = requireNonNullElse(seeds, isOneSeed ? 1 : Long.MAX_VALUE);
         var limit = duration == null && seed == null && seeds == null ? DEFAULT_DURATION : duration;
-        return started ->
-                started < seedsMax && (limit == null || progress.elapsed().compareTo(limit) < 0);
+        return started -> started < seedsMax && (limit == null || elapsed().compareTo(limit) < 0);
     }
 
     private static ObjectNode json(SeedReport report) {
@@ -207,38 +203,21 @@ public final class SimulateCommand implements Callable<Integer> {
         return text.toString();
     }
 
-    /// Shows how many seeds have passed: in place on a terminal, otherwise on a new line each time.
-    static final class ProgressLine {
-        private static final String START_OF_LINE = "\r\033[K";
-        private static final long IN_PLACE_MILLIS = 500;
-        private static final long NEW_LINE_MILLIS = 10_000;
-
-        private final PrintWriter out;
-        private final SeedRunner runner;
-        private final boolean isInPlace = Terminal.isErrorInteractive();
-        private final long startNanos = System.nanoTime();
-
-        ProgressLine(PrintWriter out, SeedRunner runner) {
-            this.out = out;
-            this.runner = runner;
+    /// Shows how many seeds have passed.
+    private void showProgress(SeedRunner runner, CompletableFuture<?> end)
+            throws InterruptedException {
+        var bar = output.progress();
+        var ended = new CountDownLatch(1);
+        var _ = end.whenComplete((_, _) -> ended.countDown());
+        while (!ended.await(Terminal.isErrorInteractive() ? 500 : 10_000, MILLISECONDS)) {
+            bar.show(Summary.progress(runner.passed(), runner.coverage(), elapsed()));
         }
+        bar.clear();
+        var _ = end.join();
+    }
 
-        Duration elapsed() {
-            return Duration.ofNanos(System.nanoTime() - startNanos);
-        }
-
-        void showUntil(CompletableFuture<?> end) throws InterruptedException {
-            var ended = new CountDownLatch(1);
-            var _ = end.whenComplete((_, _) -> ended.countDown());
-            while (!ended.await(isInPlace ? IN_PLACE_MILLIS : NEW_LINE_MILLIS, MILLISECONDS)) {
-                var line = Summary.progress(runner.passed(), runner.coverage(), elapsed());
-                out.print(isInPlace ? START_OF_LINE + line : line + System.lineSeparator());
-                out.flush();
-            }
-            out.print(isInPlace ? START_OF_LINE : "");
-            out.flush();
-            var _ = end.join();
-        }
+    private Duration elapsed() {
+        return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
     /// What the seeds have injected and checked.

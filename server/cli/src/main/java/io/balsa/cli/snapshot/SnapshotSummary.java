@@ -7,7 +7,6 @@ import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
-import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -15,7 +14,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.OptionalDouble;
 
 /// The summary of a snapshot file.
 ///
@@ -45,15 +43,13 @@ public record SnapshotSummary(long revision, long keys, int leases, long bytes, 
 
     /// Checks a saved file and reads it, with the progress on `err`.
     static SnapshotSummary read(Path file, Checksum checksum, PrintWriter err) throws IOException {
-        var progress = new FileProgress(file);
         return ProgressBar.to(err)
                 .during(
-                        progress::step,
-                        () -> {
+                        file.getFileName(),
+                        progress -> {
                             try (var snapshot =
                                     SnapshotFile.open(
                                             FileDisk.openReadOnly(file), progress, checksum)) {
-
                                 return of(snapshot);
                             }
                         });
@@ -92,26 +88,5 @@ public record SnapshotSummary(long revision, long keys, int leases, long bytes, 
                     default -> String.valueOf(failure.getMessage());
                 };
         return CommandLineFailure.failed("%s: %s".formatted(what, why), failure);
-    }
-
-    /// Publishes the progress of a file operation to the thread that displays it.
-    public static final class FileProgress implements Progress {
-        private final Path file;
-        private volatile String step = "opening";
-        private volatile double part;
-
-        public FileProgress(Path file) {
-            this.file = file;
-        }
-
-        @Override
-        public void report(String step, double part) {
-            this.step = step;
-            this.part = part;
-        }
-
-        public ProgressBar.Step step() {
-            return new ProgressBar.Step(step + " " + file.getFileName(), OptionalDouble.of(part));
-        }
     }
 }

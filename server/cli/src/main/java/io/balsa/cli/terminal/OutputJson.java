@@ -21,11 +21,6 @@ public final class OutputJson {
         return MAPPER.createArrayNode();
     }
 
-    /// Pretty-printed, without a trailing newline.
-    public static String text(JsonNode json) {
-        return json.toPrettyString();
-    }
-
     /// Parses JSON.
     ///
     /// @throws JsonProcessingException if the text is not JSON

@@ -46,7 +46,7 @@ public final class OutputOption {
             table.row(json.valueStream().map(JsonNode::asText).toArray(String[]::new));
             write(table.text());
         } else {
-            write(isJson() ? OutputJson.text(json) + "\n" : text);
+            write(isJson() ? json.toPrettyString() + "\n" : text);
         }
     }
 
@@ -58,6 +58,10 @@ public final class OutputOption {
     /// For progress and warnings.
     public PrintWriter err() {
         return command.commandLine().getErr();
+    }
+
+    public ProgressBar progress() {
+        return ProgressBar.to(err());
     }
 
     /// Prints one element of a stream, on one line.

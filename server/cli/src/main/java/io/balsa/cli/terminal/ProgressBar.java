@@ -3,6 +3,8 @@ package io.balsa.cli.terminal;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Locale;
@@ -11,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /// Shows that a command is waiting, and its progress, if that takes over a second. It writes only
@@ -62,6 +65,34 @@ public final class ProgressBar {
         T run() throws IOException;
     }
 
+    /// Such work, which reports its progress.
+    public interface ReportingWork<T> {
+        T run(Progress progress) throws IOException;
+    }
+
+    /// Like the other [#during], for work that reports its steps.
+    ///
+    /// @param subject what it works on, such as a file name
+    public <T> T during(Object subject, ReportingWork<T> work) throws IOException {
+        var step = new AtomicReference<>(Step.of("opening " + subject));
+        Progress progress =
+                (text, part) -> step.set(new Step(text + " " + subject, OptionalDouble.of(part)));
+        return during(step::get, () -> work.run(progress));
+    }
+
+    /// Shows a line until the next one: in place on a terminal, and otherwise below it.
+    public void show(String line) {
+        err.print(isTerminal ? START_OF_LINE + line : line + System.lineSeparator());
+        err.flush();
+    }
+
+    /// Removes the line from a terminal.
+    public void clear() {
+        if (isTerminal) {
+            show("");
+        }
+    }
+
     /// Does work on another thread, and shows the progress meanwhile. The work itself must print
     /// nothing.
     ///
@@ -106,22 +137,14 @@ public final class ProgressBar {
             throw CommandLineFailure.failed("interrupted", interrupted);
         } finally {
             if (isShown) {
-                err.print(START_OF_LINE);
-                err.flush();
+                clear();
             }
         }
     }
 
     private void show(Step step, long elapsedNanos) {
         var bar = step.part().isPresent() ? bar(step.part().getAsDouble()) : "…";
-        err.print(
-                "%s%s %s %d s"
-                        .formatted(
-                                START_OF_LINE,
-                                step.text(),
-                                bar,
-                                elapsedNanos / SECONDS.toNanos(1)));
-        err.flush();
+        show("%s %s %d s".formatted(step.text(), bar, elapsedNanos / SECONDS.toNanos(1)));
     }
 
     private static String bar(double part) {
