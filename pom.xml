@@ -24,32 +24,26 @@
     <module>deploy/shaded-raft</module>
     <module>raft/log-rocksdb</module>
     <module>raft/testkit</module>
-    <module>raft/transport-grpc</module>
-    <module>raft/transport-http</module>
+    <module>raft/transports</module>
     <module>raft/micrometer</module>
     <module>server/store</module>
     <module>server/api</module>
     <module>server/service</module>
     <module>server/s3</module>
     <module>server/app</module>
-    <module>server/testkit</module>
     <module>client</module>
     <module>deploy/shaded-client</module>
-    <module>server/simulator</module>
+    <module>server/testkit</module>
     <module>server/cli</module>
     <module>deploy/packages</module>
     <module>server/embedded</module>
     <module>deploy/shaded-embedded</module>
+    <module>integrations/adapters</module>
     <module>integrations/bom</module>
     <module>integrations/junit</module>
-    <module>integrations/micrometer</module>
-    <module>integrations/shedlock</module>
     <module>integrations/spring</module>
-    <module>integrations/spring-boot</module>
-    <module>integrations/vertx</module>
     <module>examples</module>
     <module>benchmarks</module>
-    <module>tests/architecture</module>
   </modules>
 
   <properties>
@@ -176,12 +170,7 @@
       </dependency>
       <dependency>
         <groupId>io.balsa</groupId>
-        <artifactId>balsa-raft-transport-grpc</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.balsa</groupId>
-        <artifactId>balsa-raft-transport-http</artifactId>
+        <artifactId>balsa-raft-transports</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -217,11 +206,6 @@
       <dependency>
         <groupId>io.balsa</groupId>
         <artifactId>balsa-app</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.balsa</groupId>
-        <artifactId>balsa-simulator</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -31,7 +31,7 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-transport-grpc</artifactId>
+      <artifactId>balsa-raft-transports</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>

@@ -12,9 +12,7 @@
   <description>The Java client, on the application's own gRPC, Netty and protobuf. Prefer balsa-client.</description>
 
   <properties>
-    <!-- tests/integration runs them, so that dependent modules need not wait. -->
-    <skipITs>true</skipITs>
-    <!-- Applications may run on an older Java than the server. Only the tests start members. -->
+    <!-- Applications may run on an older Java than the server. -->
     <maven.compiler.release>17</maven.compiler.release>
     <test.classes>concurrent</test.classes>
   </properties>
@@ -125,33 +123,6 @@
       <artifactId>netty-transport-classes-epoll</artifactId>
     </dependency>
 
-    <!-- Real members for the tests. -->
-    <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-app</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-server-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.h2database</groupId>
-      <artifactId>h2</artifactId>
-      <version>${h2.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-pkitesting</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -163,7 +134,7 @@
           <execution>
             <id>default-testCompile</id>
             <configuration>
-              <!-- The tests start members, and the server is not a Java module. -->
+              <!-- The tests use packages that the client does not export. -->
               <useModulePath>false</useModulePath>
             </configuration>
           </execution>
@@ -189,21 +160,8 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <!-- Only the server of the tests brings it, but Netty's BOM gives it this scope. -->
-              <excludeArtifactIds>netty-transport-native-epoll</excludeArtifactIds>
               <outputFile>${project.build.testOutputDirectory}/libraries.txt</outputFile>
             </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
           </execution>
         </executions>
       </plugin>

@@ -46,7 +46,7 @@ tests_of() {
 }
 
 files=$(
-  tests_in tests/architecture
+  tests_in 'tests/integration/*/architecture/*'
   { git diff --name-only "$base" && git ls-files --others --exclude-standard; } | while read -r file; do tests_of "$file"; done
 )
 files=$(sort -u <<<"$files")

@@ -45,8 +45,8 @@ documents       | etcd etcdctl jq | tests tests/scenarios DocumentedCommandsIT -
 packages        | root dpkg | deploy/packages/check.sh
 cgroup          | root etcdctl openssl | tests/compatibility/cgroup/run.sh $(pick 256 1024)
 
-vertx           | | tests integrations/vertx "*OfVertxIT"
-shedlock        | | tests integrations/shedlock ShedLockKitIT
+vertx           | | tests integrations/adapters "*OfVertxIT"
+shedlock        | | tests integrations/adapters ShedLockKitIT
 etcdctl         | etcd etcdctl | each tests/compatibility/etcdctl/{commands,members,migrate,recovery,snapshot}.sh
 etcdctl-compare | etcd etcdctl | each compare tests/compatibility/etcdctl/{auth,lock,watch}.sh
 flags           | etcd | tests/compatibility/flags/run.sh

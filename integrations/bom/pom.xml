@@ -53,27 +53,12 @@
       </dependency>
       <dependency>
         <groupId>io.balsa</groupId>
-        <artifactId>balsa-micrometer</artifactId>
+        <artifactId>balsa-spring</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.balsa</groupId>
-        <artifactId>balsa-shedlock</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.balsa</groupId>
-        <artifactId>balsa-spring-integration</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.balsa</groupId>
-        <artifactId>balsa-spring-boot-starter</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.balsa</groupId>
-        <artifactId>balsa-vertx</artifactId>
+        <artifactId>balsa-adapters</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -103,12 +88,7 @@
       </dependency>
       <dependency>
         <groupId>io.balsa</groupId>
-        <artifactId>balsa-raft-transport-grpc</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.balsa</groupId>
-        <artifactId>balsa-raft-transport-http</artifactId>
+        <artifactId>balsa-raft-transports</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -138,7 +118,7 @@
       </dependency>
       <dependency>
         <groupId>io.balsa</groupId>
-        <artifactId>balsa-simulator</artifactId>
+        <artifactId>balsa-server-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
     </dependencies>

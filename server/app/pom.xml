@@ -21,11 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-transport-grpc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-transport-http</artifactId>
+      <artifactId>balsa-raft-transports</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>

@@ -33,7 +33,7 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-simulator</artifactId>
+      <artifactId>balsa-server-testkit</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
@@ -92,11 +92,6 @@
       <artifactId>logback-classic</artifactId>
     </dependency>
 
-    <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-server-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-pkitesting</artifactId>

@@ -10,7 +10,11 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-server-testkit</artifactId>
-  <description>Starts real members in tests.</description>
+  <description>Clusters for tests: real members, or simulated ones with faults drawn from a seed.</description>
+
+  <properties>
+    <test.classes>concurrent</test.classes>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -19,14 +23,33 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-testkit</artifactId>
+      <artifactId>balsa-client-unshaded</artifactId>
     </dependency>
-    <!-- Tests use this module as an extension of JUnit. -->
+    <!-- The simulator ships with the CLI. Only the contract suites need the test libraries. -->
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-raft-testkit</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.assertj</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+    </dependency>
+    <!-- For TestCluster. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <version>${junit.version}</version>
-      <scope>compile</scope>
+      <scope>provided</scope>
     </dependency>
   </dependencies>
 </project>

@@ -43,7 +43,7 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-simulator</artifactId>
+      <artifactId>balsa-server-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -106,13 +106,6 @@
         <dependency>
           <groupId>io.balsa</groupId>
           <artifactId>balsa-scenarios</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.balsa</groupId>
-          <artifactId>balsa-architecture</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>

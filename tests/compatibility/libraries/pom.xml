@@ -154,7 +154,7 @@
       <dependencies>
         <dependency>
           <groupId>io.balsa</groupId>
-          <artifactId>balsa-spring-boot-starter</artifactId>
+          <artifactId>balsa-spring</artifactId>
         </dependency>
         <dependency>
           <groupId>org.springframework.boot</groupId>

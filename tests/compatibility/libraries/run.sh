@@ -22,7 +22,7 @@ local_repository=$tree/target/libraries-repository
 # The applications must see the published POMs, which differ from those in the source tree.
 deploy() {
   (cd "$tree" && mvn -B -ntp -q deploy -DskipChecks -Dmaven.test.skip -Dmaven.{install,javadoc,source}.skip \
-    -pl deploy/shaded-raft,integrations/bom,integrations/junit,integrations/spring-boot -am \
+    -pl deploy/shaded-raft,integrations/bom,integrations/junit,integrations/spring -am \
     -DaltDeploymentRepository="libraries::file://$repository")
 }
 

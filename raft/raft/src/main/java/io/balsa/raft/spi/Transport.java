@@ -54,7 +54,7 @@ public interface Transport extends AutoCloseable {
         void onDisconnected(MemberId member);
     }
 
-    /// Another wire protocol for Balsa's own connections: that of `balsa-raft-transport-grpc` or of
-    /// `balsa-raft-transport-http`. Applications do not implement it.
+    /// Another wire protocol for Balsa's own connections: one of those in `balsa-raft-transports`.
+    /// Applications do not implement it.
     interface Protocol {}
 }
