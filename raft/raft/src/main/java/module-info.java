@@ -34,8 +34,13 @@ module io.balsa.raft {
             io.balsa.raft.testkit;
     exports io.balsa.raft.log.snapshot.file to
             io.balsa.raft.testkit;
+    exports io.balsa.raft.member to
+            io.balsa.raft.micrometer,
+            io.balsa.raft.testkit;
     exports io.balsa.raft.node to
             io.balsa.raft.micrometer,
+            io.balsa.raft.testkit;
+    exports io.balsa.raft.node.options to
             io.balsa.raft.testkit;
     exports io.balsa.raft.node.machine to
             io.balsa.raft.testkit;
@@ -45,9 +50,7 @@ module io.balsa.raft {
     exports io.balsa.raft.node.runtime to
             io.balsa.raft.testkit;
     exports io.balsa.raft.transport to
-            io.balsa.raft.grpc,
-            io.balsa.raft.http;
+            io.balsa.raft.transports;
     exports io.balsa.raft.transport.protocol to
-            io.balsa.raft.grpc,
-            io.balsa.raft.http;
+            io.balsa.raft.transports;
 }

@@ -12,7 +12,7 @@ import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.shared.SharedLog;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.SnapshotOptions.SnapshotPolicy;
+import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.transport.socket.SocketTransport;
 

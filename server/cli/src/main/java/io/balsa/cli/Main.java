@@ -3,6 +3,7 @@ package io.balsa.cli;
 import io.balsa.cli.help.VersionCommand;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
+import io.balsa.cli.member.GlobalOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Logging;

@@ -3,6 +3,7 @@ package io.balsa.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.cli.member.ClientCommandOptions;
+import io.balsa.cli.member.GlobalOptions;
 import io.balsa.cli.terminal.ExitCode;
 
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,8 @@ package io.balsa.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.balsa.cli.member.GlobalOptions;
+
 import org.junit.jupiter.api.Test;
 
 import picocli.CommandLine;

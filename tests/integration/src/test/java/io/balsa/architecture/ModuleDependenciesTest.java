@@ -1,14 +1,11 @@
 package io.balsa.architecture;
 
-import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
-import com.tngtech.archunit.library.dependencies.SliceRule;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,46 +43,17 @@ class ModuleDependenciesTest {
                 .check(Classes.BALSA);
     }
 
-    /// A package and its subpackages may depend on each other. No other cycles are allowed.
+    /// The two public APIs create their own implementations. No other dependency may close a cycle.
     @Test
     void packagesAreFreeOfCycles() {
-        SliceRule rule = slices().matching("io.balsa.(**)").should().beFreeOfCycles();
-        for (var outer : parentPackages()) {
-            rule = rule.ignoreDependency(resideInAPackage(outer + ".."), resideInAPackage(outer));
-        }
-        rule.check(Classes.BALSA);
-    }
-
-    /// The store is strictly layered: no subpackage may use the root package, which holds
-    /// `KvStore`.
-    @Test
-    void storePackagesAreFreeOfCycles() {
-        var store = Classes.BALSA.that(resideInAPackage("io.balsa.kv.store.."));
-
-        slices().matching("io.balsa.kv.(**)").should().beFreeOfCycles().check(store);
-    }
-
-    /// The root package of the node holds the values that all subpackages use. Its facade, `Node`,
-    /// and `RaftSetup` assemble them; no other dependency may close a cycle.
-    @Test
-    void nodePackagesAreFreeOfCyclesExceptForTheFacade() {
-        var root = "io.balsa.raft.node";
-        var facade = root + ".(RaftSetup|Node(Await|Membership|Switches|Trigger)?)([$].*)?";
-
-        slices().matching("io.balsa.raft.(**)")
+        slices().matching("io.balsa.(**)")
                 .should()
                 .beFreeOfCycles()
                 .ignoreDependency(
-                        describe("assemble a member", type -> type.getName().matches(facade)),
-                        alwaysTrue())
-                .check(Classes.BALSA.that(resideInAPackage(root + "..")));
-    }
-
-    private static List<String> parentPackages() {
-        var packages = Classes.packages();
-        return packages.stream()
-                .filter(outer -> packages.stream().anyMatch(sub -> sub.startsWith(outer + ".")))
-                .toList();
+                        resideInAPackage("io.balsa.client.."), resideInAPackage("io.balsa.client"))
+                .ignoreDependency(
+                        resideInAPackage("io.balsa.raft.."), resideInAPackage("io.balsa.raft"))
+                .check(Classes.BALSA);
     }
 
     @Test

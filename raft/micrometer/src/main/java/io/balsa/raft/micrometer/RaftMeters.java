@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.RaftNode;
 import io.balsa.raft.Subscription;
+import io.balsa.raft.member.Node;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.Node;
 import io.balsa.raft.node.metrics.EntryStage;
 import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.metrics.RaftCounter;

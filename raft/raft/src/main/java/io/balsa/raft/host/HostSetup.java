@@ -9,10 +9,10 @@ import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.SnapshotOptions;
+import io.balsa.raft.node.options.NodeLimits;
+import io.balsa.raft.node.options.SnapshotOptions;
 import io.balsa.raft.node.runtime.NodeRuntime;
 import io.balsa.raft.node.runtime.OpenResources;
 

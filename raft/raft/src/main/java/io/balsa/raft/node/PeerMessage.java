@@ -13,6 +13,7 @@ import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipChange;
 import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.StateFiles;
 

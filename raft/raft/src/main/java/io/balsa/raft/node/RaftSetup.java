@@ -14,6 +14,8 @@ import io.balsa.raft.node.hosting.Hosting;
 import io.balsa.raft.node.hosting.MemberLogger;
 import io.balsa.raft.node.machine.CheckedStateMachine;
 import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.options.NodeLimits;
+import io.balsa.raft.node.options.SnapshotOptions;
 import io.balsa.raft.node.runtime.NodeRuntime;
 import io.balsa.raft.spi.LogStore;
 

@@ -1,9 +1,9 @@
-/// Runs a member of a Raft group. This package is the public API for applications that embed Raft.
+/// The parts of a member of a Raft group, and what they are given.
 ///
-/// Applications use a [Node]. To start one, create a [RaftSetup] with a [StateMachine] and a
-/// [RaftSetup.Environment]: a [NodeRuntime] (clock and threads), a log store (disk) and a
-/// [PeerTransport] (network). The simulator replaces only this environment. A member's metrics are
-/// in [io.balsa.raft.node.metrics], and its threads and clock in [io.balsa.raft.node.runtime].
+/// A member starts from a [RaftSetup] with a state machine and a [RaftSetup.Environment]: a
+/// [NodeRuntime] (clock and threads), a log store (disk) and a [PeerTransport] (network). The
+/// simulator replaces only this environment. A member's metrics are in
+/// [io.balsa.raft.node.metrics], and its threads and clock in [io.balsa.raft.node.runtime].
 ///
 /// Internally, work runs on *lanes*: serial executors, each with its own queue.
 ///
@@ -17,8 +17,7 @@
 /// - the transfer lane (`SnapshotTransferLane`) sends and receives snapshots
 ///
 /// `PendingProposals` and `PendingReads` track requests in flight; `EntryCache` keeps the tail of
-/// the log in memory. All subpackages may use the public types of this package, which calls into
-/// the implementation only through the `loop` package.
+/// the log in memory.
 @NullMarked
 package io.balsa.raft.node;
 

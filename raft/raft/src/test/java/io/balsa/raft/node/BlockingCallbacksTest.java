@@ -15,6 +15,7 @@ import io.balsa.raft.node.apply.ApplyMonitor;
 import io.balsa.raft.node.hosting.MemberLogger;
 import io.balsa.raft.node.loop.RestoredState;
 import io.balsa.raft.node.monitor.LogLines;
+import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.spi.Entry;
 
 import org.junit.jupiter.api.Test;

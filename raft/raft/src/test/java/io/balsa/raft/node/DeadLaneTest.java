@@ -3,6 +3,7 @@ package io.balsa.raft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.RaftException;
+import io.balsa.raft.member.Node;
 import io.balsa.raft.node.runtime.FailFastRuntime;
 
 import org.junit.jupiter.api.Test;

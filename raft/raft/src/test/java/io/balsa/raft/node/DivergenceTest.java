@@ -15,6 +15,7 @@ import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.MemoryLog;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.segment.SegmentedLog;
+import io.balsa.raft.member.Node;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage.AppliedDigest;

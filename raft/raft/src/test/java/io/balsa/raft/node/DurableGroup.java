@@ -14,10 +14,12 @@ import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.member.Node;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.options.SnapshotOptions;
+import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.runtime.ThreadRuntime;
 
 import org.jspecify.annotations.Nullable;

@@ -14,7 +14,8 @@ import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MembershipEntry;
-import io.balsa.raft.node.SnapshotOptions.SnapshotPolicy;
+import io.balsa.raft.node.options.NodeLimits;
+import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.raft.spi.Entry;
 

@@ -13,6 +13,7 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipChange;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.runtime.ThreadRuntime;
 
 import org.junit.jupiter.api.AutoClose;

@@ -7,6 +7,7 @@ import io.balsa.raft.RaftException;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.node.options.NodeLimits;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -8,6 +8,7 @@ import io.balsa.raft.StateMachine;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.MemoryLog;
+import io.balsa.raft.member.Node;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.Role;

@@ -10,6 +10,7 @@ import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftNode.LocalRead;
 import io.balsa.raft.RequestOptions;
 import io.balsa.raft.core.Limits;
+import io.balsa.raft.node.options.NodeLimits;
 
 import org.junit.jupiter.api.Test;
 

@@ -9,6 +9,7 @@ import io.balsa.raft.RaftState.FollowerStatus;
 import io.balsa.raft.RaftState.LogState;
 import io.balsa.raft.model.FollowerProgress;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.options.NodeLimits;
 
 import org.junit.jupiter.api.Test;
 

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.raft.RaftException;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.node.options.NodeLimits;
 
 import org.junit.jupiter.api.Test;
 

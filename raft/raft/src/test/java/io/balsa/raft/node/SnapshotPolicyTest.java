@@ -2,7 +2,7 @@ package io.balsa.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.node.SnapshotOptions.SnapshotPolicy;
+import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

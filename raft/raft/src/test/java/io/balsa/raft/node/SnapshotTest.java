@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.raft.RaftException;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.SnapshotOptions.SnapshotPolicy;
+import io.balsa.raft.node.options.NodeLimits;
+import io.balsa.raft.node.options.SnapshotOptions;
+import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

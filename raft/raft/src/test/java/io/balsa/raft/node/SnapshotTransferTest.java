@@ -7,11 +7,13 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.RaftState.FollowerStatus;
 import io.balsa.raft.RaftState.SnapshotTransfer;
+import io.balsa.raft.member.Node;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.node.PeerMessage.Block;
-import io.balsa.raft.node.SnapshotOptions.SnapshotPolicy;
-import io.balsa.raft.node.SnapshotOptions.SnapshotTransferLimits;
+import io.balsa.raft.node.options.SnapshotOptions;
+import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
+import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

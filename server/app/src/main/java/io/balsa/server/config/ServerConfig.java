@@ -11,11 +11,11 @@ import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.NodeLimits;
-import io.balsa.raft.node.SnapshotOptions;
-import io.balsa.raft.node.SnapshotOptions.MergePolicy;
-import io.balsa.raft.node.SnapshotOptions.SnapshotPolicy;
-import io.balsa.raft.node.SnapshotOptions.SnapshotTransferLimits;
+import io.balsa.raft.node.options.NodeLimits;
+import io.balsa.raft.node.options.SnapshotOptions;
+import io.balsa.raft.node.options.SnapshotOptions.MergePolicy;
+import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
+import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
 import io.balsa.raft.transport.SharedSecret;
 import io.balsa.raft.transport.TransportOptions.TransportTiming;
 import io.balsa.server.net.limit.ClientPortLimits;
@@ -507,5 +507,15 @@ public record ServerConfig(
     public enum LogKind {
         SEGMENTED,
         ROCKSDB
+    }
+
+    /// What the web console offers.
+    public enum ConsoleMode {
+        ON,
+        /// Shows everything but offers no changes. This is a convenience, not a protection: the
+        /// APIs still allow whatever a user's roles permit.
+        READ_ONLY,
+        /// There is no console.
+        OFF
     }
 }

@@ -1,9 +1,9 @@
 package io.balsa.cli.completion;
 
-import io.balsa.cli.GlobalOptions;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.member.ContextFile;
+import io.balsa.cli.member.GlobalOptions;
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.client.Bytes;

@@ -3,7 +3,7 @@ package io.balsa.simulator.property;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.raft.node.SnapshotOptions.SnapshotTransferLimits;
+import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;

@@ -2,8 +2,8 @@ package io.balsa.raft.node.apply;
 
 import io.balsa.raft.RaftException;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.apply.PendingRequest.Command;
+import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;
 

@@ -1,6 +1,6 @@
 package io.balsa.raft.node.hosting;
 
-import io.balsa.raft.node.SnapshotOptions.SnapshotTransferLimits;
+import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.balsa.raft.node.hosting;
 
 import io.balsa.raft.RaftState;
-import io.balsa.raft.node.NodeLimits;
-import io.balsa.raft.node.SnapshotOptions.SnapshotTransferLimits;
+import io.balsa.raft.node.options.NodeLimits;
+import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
 
 import org.slf4j.Logger;
 

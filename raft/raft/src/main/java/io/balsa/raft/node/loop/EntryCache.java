@@ -5,7 +5,7 @@ import static io.balsa.raft.core.Check.check;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.model.LogSlice;
-import io.balsa.raft.node.NodeLimits;
+import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.spi.Entry;
 
 import org.jspecify.annotations.Nullable;

@@ -6,12 +6,12 @@ import io.balsa.raft.core.Message;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipEntry;
-import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.apply.PendingRequest;
 import io.balsa.raft.node.hosting.Budget;
 import io.balsa.raft.node.metrics.EntryStage;
 import io.balsa.raft.node.monitor.NodeMetrics;
+import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.read.StateWaits;
 
 import org.jspecify.annotations.Nullable;

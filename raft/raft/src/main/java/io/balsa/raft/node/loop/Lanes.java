@@ -1,9 +1,9 @@
 package io.balsa.raft.node.loop;
 
 import io.balsa.raft.RaftState.SnapshotTransfer;
+import io.balsa.raft.member.Node;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.Node;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.apply.Applier;

@@ -3,8 +3,8 @@ package io.balsa.raft.node.loop;
 import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.Raft;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.apply.Applier;
+import io.balsa.raft.node.options.NodeLimits;
 
 /// Collects the proposals that reach a leader into batches: see docs/decisions/0012. Runs on the
 /// event loop only, unless stated otherwise.

@@ -1,8 +1,8 @@
 package io.balsa.raft.node.loop;
 
 import io.balsa.raft.RaftException;
-import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.apply.RejectionExceptions;
+import io.balsa.raft.node.options.NodeLimits;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.raft.RaftState;
 import io.balsa.raft.Subscription;
-import io.balsa.raft.node.Node;
+import io.balsa.raft.member.Node;
 import io.balsa.raft.node.runtime.Callbacks;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;

@@ -3,7 +3,7 @@ package io.balsa.raft.node.snapshot;
 import io.balsa.raft.log.snapshot.OpenSnapshot;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.SnapshotOptions.SnapshotTransferLimits;
+import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
 import io.balsa.raft.spi.StateFiles;
 
 import org.jspecify.annotations.Nullable;

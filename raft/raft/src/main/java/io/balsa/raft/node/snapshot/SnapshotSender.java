@@ -14,11 +14,11 @@ import io.balsa.raft.node.PeerMessage.SnapshotAck;
 import io.balsa.raft.node.PeerMessage.SnapshotOffer;
 import io.balsa.raft.node.PeerMessage.SnapshotProbe;
 import io.balsa.raft.node.PeerTransport;
-import io.balsa.raft.node.SnapshotOptions.SnapshotTransferLimits;
 import io.balsa.raft.node.hosting.Permits;
 import io.balsa.raft.node.hosting.RateLimiter;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.Observer.TransferStep;
+import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
 import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.spi.StateFiles.File;
 

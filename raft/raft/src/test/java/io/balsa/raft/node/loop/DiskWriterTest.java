@@ -10,11 +10,11 @@ import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.ManualRuntime;
-import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.monitor.NodeMetrics;
+import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogWrite;
 

@@ -7,13 +7,13 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftException;
+import io.balsa.raft.member.Node;
 import io.balsa.raft.node.LocalGroup;
 import io.balsa.raft.node.ManualRuntime;
-import io.balsa.raft.node.Node;
-import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.metrics.EntryStage;
 import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.metrics.RaftCounter;
+import io.balsa.raft.node.options.NodeLimits;
 
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,7 @@ import io.balsa.raft.RaftState;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.node.LocalGroup;
 import io.balsa.raft.node.ManualRuntime;
-import io.balsa.raft.node.NodeLimits;
+import io.balsa.raft.node.options.NodeLimits;
 
 import org.junit.jupiter.api.Test;
 

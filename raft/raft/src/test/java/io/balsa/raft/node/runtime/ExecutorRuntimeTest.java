@@ -6,8 +6,8 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.Consistency;
+import io.balsa.raft.member.Node;
 import io.balsa.raft.node.LocalGroup;
-import io.balsa.raft.node.Node;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -17,11 +17,11 @@ import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.node.LocalGroup;
-import io.balsa.raft.node.SnapshotOptions.MergePolicy;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.Observer.SnapshotMerge;
 import io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure;
 import io.balsa.raft.node.metrics.Observer.SnapshotMerge.Trigger;
+import io.balsa.raft.node.options.SnapshotOptions.MergePolicy;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;

@@ -22,7 +22,7 @@ import io.balsa.raft.node.PeerMessage.Block;
 import io.balsa.raft.node.PeerMessage.BlockRequest;
 import io.balsa.raft.node.PeerMessage.SnapshotAck;
 import io.balsa.raft.node.PeerMessage.SnapshotOffer;
-import io.balsa.raft.node.SnapshotOptions.SnapshotTransferLimits;
+import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
 import io.balsa.raft.node.snapshot.TransferGroup.Member;
 import io.balsa.raft.node.snapshot.TransferGroup.Sent;
 import io.balsa.raft.spi.StateFiles;

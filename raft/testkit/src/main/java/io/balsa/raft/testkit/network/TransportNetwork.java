@@ -2,9 +2,8 @@ package io.balsa.raft.testkit.network;
 
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerTransport;
-import io.balsa.raft.testkit.contract.TransportContract;
 
-/// The transports that a [TransportContract] tests. All members know each other. The test that
+/// The transports that a `TransportContract` tests. All members know each other. The test that
 /// created the network closes everything.
 public interface TransportNetwork {
     /// Opens the transport of a member. It reaches all members of this network, also those opened

@@ -4,8 +4,8 @@ import io.balsa.raft.StateMachine;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.options.NodeLimits;
 
 import org.jspecify.annotations.Nullable;
 

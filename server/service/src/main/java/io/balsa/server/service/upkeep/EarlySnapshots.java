@@ -4,7 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.Consistency;
 import io.balsa.raft.Trigger;
-import io.balsa.raft.node.SnapshotOptions.SnapshotPolicy;
+import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 

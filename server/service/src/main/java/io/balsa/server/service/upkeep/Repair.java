@@ -10,8 +10,8 @@ import io.balsa.kv.store.files.Rebuild;
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.kv.store.files.Upkeep.Statistics;
 import io.balsa.kv.store.model.ValueAddress.Range;
+import io.balsa.raft.member.Node;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.Node;
 import io.balsa.raft.node.runtime.Backoff;
 import io.balsa.server.service.store.ReplicatedStore;
 

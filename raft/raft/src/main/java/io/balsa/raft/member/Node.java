@@ -1,4 +1,4 @@
-package io.balsa.raft.node;
+package io.balsa.raft.member;
 
 import io.balsa.raft.Applied;
 import io.balsa.raft.Consistency;
@@ -15,6 +15,7 @@ import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.loop.Inbox.OperatorRequest;
 import io.balsa.raft.node.loop.RequestAdmission;
 import io.balsa.raft.node.loop.RunningMember;

@@ -1,6 +1,4 @@
-package io.balsa.cli;
-
-import io.balsa.cli.member.ClientCommandOptions;
+package io.balsa.cli.member;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,7 +16,7 @@ public final class GlobalOptions {
     private GlobalOptions() {}
 
     /// The first argument after the leading global options; empty if there is none.
-    static String commandName(List<String> arguments) {
+    public static String commandName(List<String> arguments) {
         var index = skip(arguments, 0);
         return index < arguments.size() ? arguments.get(index) : "";
     }

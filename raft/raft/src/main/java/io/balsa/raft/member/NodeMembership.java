@@ -1,4 +1,4 @@
-package io.balsa.raft.node;
+package io.balsa.raft.member;
 
 import io.balsa.raft.GroupMembership;
 import io.balsa.raft.RaftState;

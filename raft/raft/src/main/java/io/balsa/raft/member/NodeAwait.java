@@ -1,4 +1,4 @@
-package io.balsa.raft.node;
+package io.balsa.raft.member;
 
 import io.balsa.raft.Await;
 import io.balsa.raft.Consistency;
@@ -8,6 +8,7 @@ import io.balsa.raft.RequestOptions;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.loop.QueueBudget;
 import io.balsa.raft.node.loop.RequestAdmission;
 import io.balsa.raft.node.loop.RunningMember;
@@ -26,7 +27,7 @@ import java.util.function.Predicate;
 /// The [Await] of a [Node].
 public final class NodeAwait implements Await {
     /// High enough for any application, low enough to check all waits in every loop iteration.
-    static final int WAITING_MAX = 4_096;
+    public static final int WAITING_MAX = 4_096;
 
     private final RunningMember<?> runningMember;
     private final RequestAdmission<?> requests;

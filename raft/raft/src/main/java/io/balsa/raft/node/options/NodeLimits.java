@@ -1,4 +1,4 @@
-package io.balsa.raft.node;
+package io.balsa.raft.node.options;
 
 import io.balsa.raft.node.runtime.Nanos;
 

@@ -1,9 +1,10 @@
-package io.balsa.raft.node;
+package io.balsa.raft.member;
 
 import io.balsa.raft.Trigger;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.loop.Inbox.OperatorRequest;
 import io.balsa.raft.node.loop.RunningMember;
 import io.balsa.raft.node.runtime.Callbacks;

@@ -1,4 +1,4 @@
-package io.balsa.raft.node;
+package io.balsa.raft.node.options;
 
 import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
 import io.balsa.raft.node.metrics.Observer.SnapshotMerge.Trigger;
