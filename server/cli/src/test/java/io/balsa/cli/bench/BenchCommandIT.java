@@ -157,6 +157,7 @@ class BenchCommandIT {
         server.release();
 
         assertThat(outcome.join().exitCode()).isZero();
+        assertThat(outcome.join().out()).contains("(100 requests in ");
         assertThat(server.inFlightMax).hasValue(7);
         assertThat(server.puts).hasValue(100);
     }
@@ -165,9 +166,13 @@ class BenchCommandIT {
     void sendsNothingMoreAfterItsDuration() throws Exception {
         server.hold();
 
-        bench("put", "-c", "4", "--duration", "1ms", "--timeout", "3s");
+        var outcome =
+                CompletableFuture.supplyAsync(
+                        () -> bench("put", "-c", "4", "--duration", "1ms", "--timeout", "10s"));
+        TestCluster.await(() -> server.inFlight.get() == 4);
+        outcome.join();
 
-        assertThat(server.puts.get()).isLessThanOrEqualTo(4);
+        assertThat(server.puts).hasValue(4);
     }
 
     private CliRunner.Outcome bench(String operation, String... options) {
