@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -74,12 +75,28 @@ public final class Values {
 
     private void put(Setting<?> setting, Given value) {
         given.put(setting, value);
+        var problem = parse(setting, value.literal, result -> parsed.put(setting, result));
+        if (problem != null) {
+            var items = value.literal instanceof List<?> list ? list : List.of();
+            var wrong =
+                    IntStream.range(0, items.size())
+                            .filter(at ->
+                                    problem.equals(
+                                            parse(setting, items.subList(at, at + 1), _ -> {})));
+            reject(setting, wrong.findFirst().orElse(-1), problem);
+        }
+    }
+
+    /// Returns why `literal` is invalid, or null.
+    private static @Nullable String parse(
+            Setting<?> setting, Object literal, Consumer<Object> result) {
         try {
-            parsed.put(setting, setting.type().parser().apply(value.literal));
+            result.accept(setting.type().parser().apply(literal));
+            return null;
         } catch (SettingType.Invalid invalid) {
-            reject(setting, invalid.about(setting.label()));
+            return invalid.about(setting.label());
         } catch (IllegalArgumentException invalid) {
-            reject(setting, setting.key() + ": " + invalid.getMessage());
+            return setting.key() + ": " + invalid.getMessage();
         }
     }
 

@@ -213,7 +213,7 @@ class ConfigReaderTest {
 
         assertThat(failure.problems()).hasSize(1);
         assertThat(failure.problems().getFirst().message()).isEqualTo(message);
-        assertThat(failure.problems().getFirst().place()).matches("config.toml:[1456]");
+        assertThat(failure.problems().getFirst().place()).isEqualTo("config.toml:4");
     }
 
     @Test
