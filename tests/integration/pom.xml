@@ -39,6 +39,13 @@
     <!-- What they need. -->
     <dependency>
       <groupId>io.balsa</groupId>
+      <artifactId>balsa-client-unshaded</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
       <artifactId>balsa-cli</artifactId>
       <scope>test</scope>
     </dependency>

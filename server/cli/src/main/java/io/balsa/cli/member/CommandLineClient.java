@@ -241,7 +241,7 @@ public final class CommandLineClient implements AutoCloseable {
         }
     }
 
-    /// @param what the activity for the progress bar, such as `connecting`
+    /// Waits for a response, and shows an activity such as `connecting`.
     public <T> T await(String what, CompletableFuture<T> response) {
         return await(() -> ProgressBar.Step.of(what), response);
     }
