@@ -23,6 +23,7 @@ class SeamsTest {
                             "io.balsa.raft.model..",
                             "io.balsa.raft.spi..",
                             "io.balsa.raft.log..",
+                            "io.balsa.raft.member..",
                             "io.balsa.raft.node..",
                             "io.balsa.kv.store.."));
 

@@ -10,7 +10,6 @@ import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.api.binding.HttpApi;
-import io.balsa.server.config.ServerConfig.ConsoleMode;
 import io.balsa.server.net.http.BadRequest;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpRequest;
@@ -280,6 +279,16 @@ public final class ConsoleRoutes {
             }
             return compressed.toByteArray();
         }
+    }
+
+    /// What the web console offers.
+    public enum ConsoleMode {
+        ON,
+        /// Shows everything but offers no changes. This is a convenience, not a protection: the
+        /// APIs still allow whatever a user's roles permit.
+        READ_ONLY,
+        /// There is no console.
+        OFF
     }
 
     /// `POST /console/toml` with `{"text":"…"}`: validates TOML for the editor, with the parser

@@ -1,7 +1,6 @@
 package io.balsa.raft.node.loop;
 
 import io.balsa.raft.RaftState.SnapshotTransfer;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerMessage;
@@ -37,7 +36,7 @@ record Lanes<R>(
     /// How long a stopping member keeps applying committed entries and completing futures.
     static final long APPLY_GRACE_NANOS = 500_000_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+    private static final Logger LOG = LoggerFactory.getLogger(Lanes.class);
 
     /// Takes a snapshot after any snapshot in progress. Completes with its last entry.
     CompletableFuture<EntryId> takeSnapshot() {

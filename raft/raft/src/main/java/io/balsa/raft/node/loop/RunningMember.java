@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.core.Event;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.DivergedException;
@@ -46,9 +45,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
-/// The implementation behind [Node]: wires up a member's lanes, and starts and stops them.
+/// The implementation behind `Node`: wires up a member's lanes, and starts and stops them.
 public final class RunningMember<R> {
-    private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RunningMember.class);
 
     private final RaftSetup<R> setup;
     private final Inbox<R> inbox;

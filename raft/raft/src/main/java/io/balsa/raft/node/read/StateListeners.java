@@ -4,7 +4,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.raft.RaftState;
 import io.balsa.raft.Subscription;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.node.runtime.Callbacks;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
@@ -25,7 +24,7 @@ import java.util.function.Supplier;
 /// They always get the latest state, one at a time, so a slow listener delays only other listeners
 /// of the same member. The lane is created with the first listener.
 public final class StateListeners {
-    private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+    private static final Logger LOG = LoggerFactory.getLogger(StateListeners.class);
 
     private final NodeRuntime runtime;
     private final Supplier<RaftState> latest;

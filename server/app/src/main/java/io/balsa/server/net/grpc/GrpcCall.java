@@ -6,7 +6,6 @@ import static java.util.Objects.requireNonNullElse;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 
-import io.balsa.server.config.Listener;
 import io.balsa.server.net.http2.Http2Handler.Http2Exchange;
 import io.balsa.server.net.http2.Http2Output;
 import io.balsa.server.net.http2.Http2Output.Data;
