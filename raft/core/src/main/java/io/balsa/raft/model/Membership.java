@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /// The members of a group. A membership is an entry in the log, so that all members agree on it
@@ -151,12 +152,21 @@ public record Membership(
 
     /// Whether `supporters` are a majority of every voter set.
     public boolean isQuorum(Collection<MemberId> supporters) {
-        return !isEmpty()
-                && voterSets.stream()
-                        .allMatch(set -> {
-                            var count = set.stream().filter(supporters::contains).count();
-                            return count > set.size() / 2;
-                        });
+        return isQuorum(supporters::contains);
+    }
+
+    /// Like [#isQuorum(Collection)], for the members that `supports` accepts.
+    public boolean isQuorum(Predicate<MemberId> supports) {
+        for (var voters : voterSets) {
+            var count = 0;
+            for (var voter : voters) {
+                count += supports.test(voter) ? 1 : 0;
+            }
+            if (count <= voters.size() / 2) {
+                return false;
+            }
+        }
+        return !isEmpty();
     }
 
     /// The highest value that a majority of every set of voters has reached. If `progress` returns

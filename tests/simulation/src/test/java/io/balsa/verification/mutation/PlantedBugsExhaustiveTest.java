@@ -47,7 +47,8 @@ class PlantedBugsExhaustiveTest {
                         PlantedBug.inCore(
                                 "half of the votes are a majority",
                                 "Membership",
-                                new Change("count > set.size() / 2", "count >= set.size() / 2")),
+                                new Change(
+                                        "count <= voters.size() / 2", "count < voters.size() / 2")),
                         Requests.PROPOSALS_ONLY,
                         "LogMatching"),
                 new Case(

@@ -34,7 +34,7 @@ class PlantedBugsTest {
         PlantedBug.inCore(
                 "half of the votes are a majority",
                 "Membership",
-                new Change("count > set.size() / 2", "count >= set.size() / 2")),
+                new Change("count <= voters.size() / 2", "count < voters.size() / 2")),
         PlantedBug.inCore(
                 "an entry is committed one copy short of a majority",
                 "Membership",
@@ -96,7 +96,9 @@ class PlantedBugsTest {
         PlantedBug.inCore(
                 "one set of a joint membership elects a leader",
                 "Membership",
-                new Change(".allMatch(set ->", ".anyMatch(set ->")),
+                new Change(
+                        "for (var voters : voterSets) {",
+                        "for (var voters : voterSets.stream().limit(1).toList()) {")),
         PlantedBug.inCore(
                 "voters change without a joint membership",
                 "Reconfiguration",

@@ -360,7 +360,7 @@ final class EventLoop<R> {
         var watched = Math.min(Math.min(applyMonitor.deadline(), chargeAt), diskMonitor.deadline());
         var others = Math.min(own, watched);
         var responses = Math.min(timeouts.deadline(), forwardedChanges.deadline());
-        var retries = Math.min(proposals.deadline(), leaderWait.deadline(now));
+        var retries = Math.min(proposals.deadline(), leaderWait.wakeAt(now));
         var requests = Math.min(retries, responses);
         return Math.min(timers.deadline(now), Math.min(others, requests));
     }

@@ -125,6 +125,16 @@ final class LeaderWait<R> {
         return raft.leader() != null && raft.term() != retriedTerm ? now : Math.max(now, retryAt);
     }
 
+    /// When the loop must wake for that. Without a leader there is nothing to retry, and on a host
+    /// thousands of groups may wait at once.
+    long wakeAt(long now) {
+        return !isEmpty() && canRetry() ? deadline(now) : Long.MAX_VALUE;
+    }
+
+    private boolean canRetry() {
+        return raft.leader() != null || EventLoop.isRemoved(raft);
+    }
+
     /// The requests for another attempt.
     ///
     /// @param proposals in order
@@ -142,7 +152,7 @@ final class LeaderWait<R> {
         reads.removeIf(this::hasEnded);
 
         var retry = new Retry<R>(new ArrayList<>(), new ArrayList<>());
-        if (raft.leader() == null && !EventLoop.isRemoved(raft)) {
+        if (!canRetry()) {
             return retry;
         }
         retriedTerm = raft.term();

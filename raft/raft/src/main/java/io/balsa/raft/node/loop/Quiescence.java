@@ -325,9 +325,9 @@ final class Quiescence implements Timers {
         } else if (!toleratesSilence(leader, now)) {
             core.accept(new Event.TimePassed());
         } else if (isLeader()) {
-            postponedUntil = now + timing.heartbeatNanos();
+            postponedUntil = now + linger.quietNanos();
         } else {
-            postponedUntil = now + timing.heartbeatNanos();
+            postponedUntil = now + linger.quietNanos();
             core.accept(new Event.HeartbeatRequested()); // On a follower, it only retries reads.
             remindLeader(leader, now);
         }
@@ -346,8 +346,7 @@ final class Quiescence implements Timers {
     private void remindLeader(MemberId leader, long now) {
         if (now
                 >= Math.max(
-                        remindedAt + timing.electionMinNanos(),
-                        awakeSince + timing.heartbeatNanos())) {
+                        remindedAt + timing.electionMinNanos(), awakeSince + linger.quietNanos())) {
             remindedAt = now;
             link.send(leader, new PeerMessage.Wake());
         }
@@ -469,11 +468,11 @@ final class Quiescence implements Timers {
 
     /// The first election of a group needs all voters.
     private boolean isQuorumLive() {
-        var live = raft.membership().voters();
-        if (!live.removeIf(voter -> !liveness.isLive(voter))) {
-            return !live.isEmpty();
+        var membership = raft.membership();
+        if (raft.lastEntry().index() <= 1) {
+            return !membership.isEmpty() && membership.voters().stream().allMatch(liveness::isLive);
         }
-        return raft.lastEntry().index() > 1 && raft.membership().isQuorum(live);
+        return membership.isQuorum(liveness::isLive);
     }
 
     private boolean isLeader() {
