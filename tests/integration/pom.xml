@@ -120,12 +120,6 @@
       </exclusions>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>com.h2database</groupId>
-      <artifactId>h2</artifactId>
-      <version>${h2.version}</version>
-      <scope>test</scope>
-    </dependency>
     <!-- For the architecture tests: the remaining modules, without their libraries. -->
     <dependency>
       <groupId>io.balsa</groupId>
