@@ -14,6 +14,7 @@ final class Classes {
     static final JavaClasses BALSA =
             new ClassFileImporter()
                     .withImportOption(new ImportOption.DoNotIncludeTests())
+                    .withImportOption(location -> !location.contains("-tests.jar"))
                     .withImportOption(location -> !location.contains("/deploy/shaded-"))
                     .importPackages("io.balsa");
 
