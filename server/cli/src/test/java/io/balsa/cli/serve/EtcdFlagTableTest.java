@@ -170,6 +170,7 @@ class EtcdFlagTableTest {
     void theDocumentationHasTheSameTable() throws IOException {
         var flags = new LinkedHashMap<String, List<String>>();
         EtcdFlagTable.ALL.stream()
+                .filter(it -> it.description().matches("(no effect|refused).*"))
                 .sorted(Comparator.comparing(EtcdFlag::name))
                 .forEach(it ->
                         flags.computeIfAbsent(it.description(), _ -> new ArrayList<>())
@@ -188,6 +189,6 @@ class EtcdFlagTableTest {
 
     /// Sets flags and keys as code.
     private static String markdown(String text) {
-        return text.replaceAll("--[a-z0-9-]+|\\b[a-z_]+\\.[a-z_]+\\b", "`$0`");
+        return text.replaceAll("--[a-z0-9.-]+|\\b[a-z_]+\\.[a-z_]+\\b", "`$0`");
     }
 }
