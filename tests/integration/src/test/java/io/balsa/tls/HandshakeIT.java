@@ -110,7 +110,9 @@ class HandshakeIT {
                 var door = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var dialled = new Socket(door.getInetAddress(), door.getLocalPort());
                 var accepted = door.accept()) {
-            var listened = CompletableFuture.supplyAsync(() -> listen(one, accepted));
+            var listened =
+                    CompletableFuture.supplyAsync(
+                            () -> listen(one, accepted), Thread::startVirtualThread);
             var said = dial(two, dialled);
             return new Verdict(listened.join(), said);
         }

@@ -142,17 +142,19 @@ class BenchCommandIT {
     void keepsExactlyAsManyRequestsInFlightAsThereAreClients() throws Exception {
         server.hold();
         var outcome =
-                CompletableFuture.supplyAsync(() ->
-                        bench(
-                                "put",
-                                "-n",
-                                "100",
-                                "-c",
-                                "7",
-                                "--connections",
-                                "3",
-                                "--timeout",
-                                "60s"));
+                CompletableFuture.supplyAsync(
+                        () ->
+                                bench(
+                                        "put",
+                                        "-n",
+                                        "100",
+                                        "-c",
+                                        "7",
+                                        "--connections",
+                                        "3",
+                                        "--timeout",
+                                        "60s"),
+                        Thread::startVirtualThread);
         TestCluster.await(() -> server.inFlight.get() == 7);
         server.release();
 
@@ -163,14 +165,10 @@ class BenchCommandIT {
     }
 
     @Test
-    void sendsNothingMoreAfterItsDuration() throws Exception {
+    void sendsNothingMoreAfterItsDuration() {
         server.hold();
 
-        var outcome =
-                CompletableFuture.supplyAsync(
-                        () -> bench("put", "-c", "4", "--duration", "1ms", "--timeout", "10s"));
-        TestCluster.await(() -> server.inFlight.get() == 4);
-        outcome.join();
+        bench("put", "-c", "4", "--duration", "1ms", "--timeout", "10s");
 
         assertThat(server.puts).hasValue(4);
     }

@@ -236,8 +236,11 @@ class ClusterCommandsIT {
         var id = next.state().member().value();
         var reader = new OutputReader();
         var watch =
-                CompletableFuture.supplyAsync(() ->
-                        CliRunner.runInto(reader, "cluster", "watch", "-o", "json", "-e", all));
+                CompletableFuture.supplyAsync(
+                        () ->
+                                CliRunner.runInto(
+                                        reader, "cluster", "watch", "-o", "json", "-e", all),
+                        Thread::startVirtualThread);
         TestCluster.await(() -> reader.hasRead("\"voters\":[1,2,3],\"learners\":[]"));
 
         ok("cluster transfer %d -e %s".formatted(id, all));

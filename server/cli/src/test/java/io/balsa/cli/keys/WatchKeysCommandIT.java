@@ -52,19 +52,21 @@ class WatchKeysCommandIT {
         write(endpoint);
         var out = new StringWriter();
         var watch =
-                CompletableFuture.supplyAsync(() ->
-                        CliRunner.runInto(
-                                out,
-                                "watch",
-                                "",
-                                "--prefix",
-                                "--current",
-                                "--changes",
-                                "2",
-                                "--timeout",
-                                "60s",
-                                "-e",
-                                endpoint));
+                CompletableFuture.supplyAsync(
+                        () ->
+                                CliRunner.runInto(
+                                        out,
+                                        "watch",
+                                        "",
+                                        "--prefix",
+                                        "--current",
+                                        "--changes",
+                                        "2",
+                                        "--timeout",
+                                        "60s",
+                                        "-e",
+                                        endpoint),
+                        Thread::startVirtualThread);
         TestCluster.await(() -> out.toString().equals("put\tb\tx\n"));
         try (var client = withLongTimeouts(endpoint)) {
             client.keys().put("a/1", "z");
@@ -121,17 +123,19 @@ class WatchKeysCommandIT {
             client.keys().put("a", "1");
             var out = new StringWriter();
             var watch =
-                    CompletableFuture.supplyAsync(() ->
-                            CliRunner.runInto(
-                                    out,
-                                    "watch",
-                                    "a",
-                                    "--revision",
-                                    "2",
-                                    "--changes",
-                                    "3",
-                                    "-e",
-                                    endpoints));
+                    CompletableFuture.supplyAsync(
+                            () ->
+                                    CliRunner.runInto(
+                                            out,
+                                            "watch",
+                                            "a",
+                                            "--revision",
+                                            "2",
+                                            "--changes",
+                                            "3",
+                                            "-e",
+                                            endpoints),
+                            Thread::startVirtualThread);
             client.keys().put("a", "2");
             TestCluster.await(() -> out.toString().contains("put\ta\t2\n"));
             servers.getFirst().close();

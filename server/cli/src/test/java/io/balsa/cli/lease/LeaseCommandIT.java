@@ -83,7 +83,8 @@ class LeaseCommandIT {
         var out = new StringWriter();
         var renewing =
                 CompletableFuture.supplyAsync(
-                        () -> CliRunner.runInto(out, "lease", "keep-alive", id, "-e", endpoints));
+                        () -> CliRunner.runInto(out, "lease", "keep-alive", id, "-e", endpoints),
+                        Thread::startVirtualThread);
         TestCluster.await(() -> out.toString().contains("keepalived"));
         assertThat(renewing).isNotDone();
 

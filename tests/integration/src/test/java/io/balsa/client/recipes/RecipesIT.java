@@ -242,7 +242,9 @@ class RecipesIT {
         barrier.set();
         assertThat(barrier.await(Duration.ofMillis(1))).isFalse();
 
-        var passed = CompletableFuture.supplyAsync(() -> barrier.await(TestCluster.TIMEOUT));
+        var passed =
+                CompletableFuture.supplyAsync(
+                        () -> barrier.await(TestCluster.TIMEOUT), Thread::startVirtualThread);
         barrier.release();
         assertThat(get(passed)).isTrue();
     }
@@ -304,11 +306,13 @@ class RecipesIT {
         var all = new ArrayList<CompletableFuture<Void>>();
         for (var i = 0; i < 4; i++) {
             all.add(
-                    CompletableFuture.runAsync(() -> {
-                        for (var j = 0; j < 10; j++) {
-                            counter.add(2);
-                        }
-                    }));
+                    CompletableFuture.runAsync(
+                            () -> {
+                                for (var j = 0; j < 10; j++) {
+                                    counter.add(2);
+                                }
+                            },
+                            Thread::startVirtualThread));
         }
         for (var each : all) {
             get(each);
