@@ -190,10 +190,12 @@ class FairSharingIT {
     void sendsNoBatchAfterOneThatWasDropped() throws Exception {
         var channel = grpc(port(echo(), MIB), "alice");
         var alice = new Classification("alice", true, Reserve.NONE);
-        fixture.ledger.newPayer(alice).budget(Account.RESPONSES).reservation().add(670_000);
+        var held = fixture.ledger.newPayer(alice).budget(Account.RESPONSES).reservation();
+        assertThat(held.add(670_000)).isTrue();
 
         assertThat(stream(channel, EchoService.BATCHES, "x".repeat(70_000), "later"))
                 .isEqualTo("UNAVAILABLE ");
+        held.shrink(670_000); // The ledger forgets an owner once no budget refers to it.
     }
 
     private static HttpHandler counting(AtomicInteger rejections) {
