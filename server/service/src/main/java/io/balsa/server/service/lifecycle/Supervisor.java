@@ -381,11 +381,10 @@ public final class Supervisor {
                 var ask = progress.call();
                 if (ask != null) {
                     listen();
-                    Consumer<Survey> next =
-                            survey -> step(this, () -> continueRepair(() -> repair.accept(survey)));
-                    var _ =
-                            Survey.take(machine.network(), ask, clock, SURVEY_NANOS_MAX, _ -> false)
-                                    .thenAccept(next);
+                    survey(
+                            ask,
+                            survey ->
+                                    step(this, () -> continueRepair(() -> repair.accept(survey))));
                     return;
                 }
             } catch (IOException e) {
@@ -418,9 +417,13 @@ public final class Supervisor {
                             isFirst
                                     && Survey.leads(response)
                                     && response.getCluster() == stopped().identity().cluster();
-            var _ =
-                    Survey.take(machine.network(), ask, clock, nanosMax, suffices)
-                            .thenAccept(survey -> step(this, () -> decide(survey)));
+            Consumer<Survey> next = survey -> step(this, () -> decide(survey));
+            Survey.take(machine.network(), ask, clock, nanosMax, suffices, next);
+        }
+
+        /// Waits for all responses.
+        private void survey(Ask ask, Consumer<Survey> next) throws Exception {
+            Survey.take(machine.network(), ask, clock, SURVEY_NANOS_MAX, _ -> false, next);
         }
 
         private void pause(String reason) throws Exception {
@@ -557,18 +560,7 @@ public final class Supervisor {
             }
             var ask = new Ask(intent.contacts(), JoinRequest.getDefaultInstance());
             var survey = new CompletableFuture<Survey>();
-            Step take =
-                    () -> {
-                        var _ =
-                                Survey.take(
-                                                machine.network(),
-                                                ask,
-                                                clock,
-                                                SURVEY_NANOS_MAX,
-                                                _ -> false)
-                                        .thenAccept(survey::complete);
-                    };
-            clock.execute(() -> step(this, take));
+            clock.execute(() -> step(this, () -> survey(ask, survey::complete)));
             return survey.thenCompose(all -> {
                 // Remembered, because a silent address takes longer than the caller waits.
                 mayGrow = !all.isComplete() || !all.without(self).responses().isEmpty();

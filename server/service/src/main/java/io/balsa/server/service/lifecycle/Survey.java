@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Future;
 import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -53,14 +54,17 @@ record Survey(
 
     private static final String NO_RESPONSE = "no response";
 
-    /// Calls all addresses at once. Completes when all calls have ended, a response suffices or the
-    /// time is up, and never fails.
-    static CompletableFuture<Survey> take(
+    /// Calls all addresses at once.
+    ///
+    /// @param next runs on `clock` when all calls have ended, a response suffices or the time is
+    ///   up. It never runs within this call, even if the responses arrive that soon
+    static void take(
             PeerNetwork network,
             Decision.Ask ask,
             Scheduler clock,
             long timeoutNanos,
-            Predicate<JoinResponse> suffices) {
+            Predicate<JoinResponse> suffices,
+            Consumer<Survey> next) {
         var isDone = new CompletableFuture<Boolean>();
         var calls = new ConcurrentSkipListMap<String, CompletableFuture<JoinResponse>>();
         var ends = new ArrayList<CompletableFuture<?>>();
@@ -81,8 +85,10 @@ record Survey(
                             }));
         }
         var _ = allEnded(ends).thenApply(isDone::complete);
-        return clock.completeOnTimeout(isDone, false, timeoutNanos)
-                .thenApplyAsync(_ -> of(ask.request().getAction(), calls), clock);
+        var _ =
+                clock.completeOnTimeout(isDone, false, timeoutNanos)
+                        .thenRunAsync(
+                                () -> next.accept(of(ask.request().getAction(), calls)), clock);
     }
 
     private static CompletableFuture<Boolean> allEnded(

@@ -3,14 +3,47 @@ package io.balsa.server.service.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.model.EntryId;
+import io.balsa.server.service.runtime.Scheduler;
+import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinResponse;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /// Which of two clusters prevails, and when two histories may conflict.
 class SurveyTest {
+    /// A member's first steps run on the thread that starts it, and must end before the next one.
+    @Test
+    void isNeverHandledWithinTheStepThatTakesIt() {
+        var prompt =
+                new Scheduler() {
+                    @Override
+                    public long nanoTime() {
+                        return 0;
+                    }
+
+                    @Override
+                    public Timer schedule(Runnable task, long delayNanos) {
+                        CompletableFuture.runAsync(task, Thread::startVirtualThread).join();
+                        return () -> {};
+                    }
+                };
+        var handler = new CompletableFuture<Thread>();
+        var ask = new Rules.Decision.Ask(List.of(), JoinRequest.getDefaultInstance());
+
+        Survey.take(
+                (_, _) -> new CompletableFuture<>(),
+                ask,
+                prompt,
+                0,
+                _ -> false,
+                _ -> handler.complete(Thread.currentThread()));
+
+        assertThat(handler.join()).isNotSameAs(Thread.currentThread());
+    }
+
     @Test
     void aMemberPrefersItsFormerClusterEvenWithoutALeader() {
         assertPrevails("b", cluster(2, "b"), cluster(1, "a").setLeaderId(1));
