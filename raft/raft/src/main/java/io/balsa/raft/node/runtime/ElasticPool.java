@@ -42,10 +42,10 @@ public final class ElasticPool implements Executor, AutoCloseable {
                         NANOSECONDS,
                         new LinkedBlockingQueue<>(),
                         work -> new Worker(work, name + started.incrementAndGet()),
-                        (task, closed) -> task.run());
+                        (task, closed) -> closed.getThreadFactory().newThread(task).start());
     }
 
-    /// After [#close], the task runs on the caller's thread.
+    /// After [#close], the task gets a thread of its own.
     @Override
     public void execute(Runnable task) {
         pool.execute(() -> run(task));
@@ -55,15 +55,12 @@ public final class ElasticPool implements Executor, AutoCloseable {
     }
 
     private static void run(Runnable task) {
-        if (Thread.currentThread() instanceof Worker worker) {
-            worker.busySince = System.nanoTime();
-            try {
-                task.run();
-            } finally {
-                worker.busySince = IDLE;
-            }
-        } else {
+        var worker = (Worker) Thread.currentThread();
+        worker.busySince = System.nanoTime();
+        try {
             task.run();
+        } finally {
+            worker.busySince = IDLE;
         }
     }
 
