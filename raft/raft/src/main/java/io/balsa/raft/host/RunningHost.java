@@ -383,10 +383,7 @@ public final class RunningHost<R> implements RaftHost<R> {
     private void fail(Throwable reason) {
         if (isClosing.compareAndSet(false, true)) {
             LOG.error("host {} is stopping. Fix the cause, then restart it", setup.id(), reason);
-            runtime.callBack(() -> {
-                stop();
-                termination.completeExceptionally(reason);
-            });
+            runtime.callBack(() -> Callbacks.terminate(termination, this::stop, () -> reason));
         }
     }
 
@@ -399,10 +396,7 @@ public final class RunningHost<R> implements RaftHost<R> {
     @Override
     public void close() {
         if (isClosing.compareAndSet(false, true)) {
-            runtime.callBack(() -> {
-                stop();
-                termination.complete(null);
-            });
+            runtime.callBack(() -> Callbacks.terminate(termination, this::stop, () -> null));
         }
         Callbacks.await(termination, Long.MAX_VALUE);
     }

@@ -169,6 +169,21 @@ class IsolationIT {
 
     /// The groups remember as much as their share of the host's memory holds.
     @Test
+    void aClosedHostRunsNoCallbackOnTheCallersThread() throws IOException {
+        var host = host(_ -> new Counters.WithSnapshots(Fault.none()));
+        var node = host.create(new GroupId(1), ALONE).join();
+        host.close();
+        var listener = new CompletableFuture<Thread>();
+
+        Thread.currentThread().interrupt();
+        node.listen(_ -> listener.complete(Thread.currentThread()));
+        var _ = node.await().until("anything", _ -> true, TIMEOUT);
+
+        assertThat(Thread.interrupted()).as("the caller's interrupt").isTrue();
+        assertThat(listener).succeedsWithin(TIMEOUT).isNotEqualTo(Thread.currentThread());
+    }
+
+    @Test
     void theHostBoundsTheSessionsOfItsGroups() throws IOException {
         try (var host =
                 builder(_ -> Counters.with("ExactlyOnce", Fault.none()))
@@ -363,7 +378,9 @@ class IsolationIT {
                     }
 
                     @Override
-                    public void close() {}
+                    public void close() {
+                        new Fault("close", kind).in(kind.isThrown() ? "close" : "");
+                    }
                 };
         try (var member = member(new Counters.WithSnapshots(Fault.none())).log(log).start()) {
             fault.closeHost = member::close;

@@ -303,7 +303,7 @@ public final class RunningMember<R> {
     /// Begins to stop, on another thread: the caller's may be interrupted, or one of this member's.
     public void stop() {
         if (isStopping.compareAndSet(false, true)) {
-            runtime.callBack(this::shutDown);
+            runtime.callBack(() -> Callbacks.terminate(termination, this::shutDown, failure::get));
         }
     }
 
@@ -362,12 +362,6 @@ public final class RunningMember<R> {
         }
         setup.environment().hosting().close();
         resources.close();
-        var reason = failure.get();
-        if (reason == null) {
-            termination.complete(null);
-        } else {
-            termination.completeExceptionally(reason);
-        }
     }
 
     private void onReleased(@Nullable Throwable thrown) {
@@ -383,20 +377,19 @@ public final class RunningMember<R> {
         if (failure.get() instanceof DivergedException diverged) {
             markUnusable(String.valueOf(diverged.getMessage()));
         }
-        try {
-            setup.environment().store().close();
-            if (setup.environment().snapshots() != null) {
-                setup.environment().snapshots().close();
+        try (var stores = new OpenResources()) {
+            var snapshots = setup.environment().snapshots();
+            if (snapshots != null) {
+                stores.add(snapshots);
             }
-        } catch (IOException e) {
-            LOG.warn("member {} could not close its log: {}", setup.member(), e.getMessage());
+            stores.add(setup.environment().store());
         }
     }
 
     private void markUnusable(String reason) {
         try {
             setup.environment().store().markUnusable(reason);
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             LOG.error(
                     "member {} could not mark its data as unusable: {}. Do not restart it",
                     setup.member(),

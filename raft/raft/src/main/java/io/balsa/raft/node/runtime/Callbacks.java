@@ -1,7 +1,10 @@
 package io.balsa.raft.node.runtime;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -13,6 +16,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /// The boundary around application code. Every call into it goes through here.
 ///
@@ -157,6 +161,27 @@ public final class Callbacks {
                         },
                         executor);
         return copy;
+    }
+
+    /// Runs `stop`, and then completes `termination`, also if that throws: `close` waits for it.
+    ///
+    /// @param failure why it stops; null for no failure
+    public static void terminate(
+            CompletableFuture<Void> termination,
+            Runnable stop,
+            Supplier<@Nullable Throwable> failure) {
+        try {
+            stop.run();
+        } catch (Throwable thrown) {
+            termination.completeExceptionally(requireNonNullElse(failure.get(), thrown));
+            throw thrown;
+        }
+        var reason = failure.get();
+        if (reason == null) {
+            termination.complete(null);
+        } else {
+            termination.completeExceptionally(reason);
+        }
     }
 
     /// The exception that a stage of a future has thrown.

@@ -34,7 +34,7 @@ public final class OpenResources implements AutoCloseable {
         while (!open.isEmpty()) {
             try {
                 open.pop().close();
-            } catch (Exception failure) {
+            } catch (Throwable failure) {
                 LOG.warn("could not close a resource of this member", failure);
             }
         }
