@@ -5,9 +5,13 @@ import static io.balsa.raft.callbacks.Hosts.VICTIM;
 import static io.balsa.raft.testkit.contract.Polling.until;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
+import static java.util.stream.Collectors.joining;
 
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftState;
@@ -24,9 +28,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -41,6 +48,8 @@ class CallbacksIT {
 
     /// The cases mostly wait.
     private static final int CASES_AT_ONCE = 16;
+
+    private static final ThreadFactory DAEMONS = Thread.ofPlatform().daemon().factory();
 
     /// The interfaces that Balsa implements, and the log, which has a test of its own.
     private static final List<String> NO_CALLBACKS =
@@ -104,21 +113,34 @@ class CallbacksIT {
     @TestFactory
     List<DynamicTest> everyFaultHasItsDocumentedOutcome() throws IOException {
         var tests = new ArrayList<DynamicTest>();
-        var threads = Executors.newFixedThreadPool(CASES_AT_ONCE);
+        var threads = Executors.newFixedThreadPool(CASES_AT_ONCE, DAEMONS);
+        var deadline = System.nanoTime() + MINUTES.toNanos(10);
         for (var row : table()) {
             for (var kind : Kind.values()) {
-
                 var result = threads.submit(() -> run(row, new Fault(row.callback, kind)));
-                tests.add(dynamicTest(row.callback + " " + kind, result::get));
+                tests.add(dynamicTest(row.callback + " " + kind, () -> await(result, deadline)));
             }
         }
         threads.shutdown();
         return tests;
     }
 
-    private static Void run(Row row, Fault fault) throws Exception {
-        var threads = Executors.newCachedThreadPool();
+    /// JUnit's timeouts do not apply to dynamic tests.
+    private static void await(Future<?> result, long deadline) throws Exception {
+        try {
+            result.get(deadline - System.nanoTime(), NANOSECONDS);
+        } catch (TimeoutException hangs) {
+            var stacks = Thread.getAllStackTraces().values().stream().map(Arrays::toString);
+            fail(
+                    "it hangs:\n"
+                            + stacks.filter(stack -> stack.contains("io.balsa"))
+                                    .distinct()
+                                    .collect(joining("\n")));
+        }
+    }
 
+    private static Void run(Row row, Fault fault) throws Exception {
+        var threads = Executors.newCachedThreadPool(DAEMONS);
         try (var hosts = new Hosts(Files.createTempDirectory(directory, ""), row.callback)) {
             var life = new Life(hosts, fault);
             var lived = threads.submit(life::live);

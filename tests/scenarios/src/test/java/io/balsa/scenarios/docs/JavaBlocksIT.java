@@ -1,6 +1,7 @@
 package io.balsa.scenarios.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -26,6 +27,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -38,6 +40,9 @@ import javax.tools.ToolProvider;
 /// addresses are replaced. If a `text` block follows, it is the exact output.
 @Isolated // It replaces System.out.
 class JavaBlocksIT {
+    /// JUnit's timeouts do not apply to dynamic tests.
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
     private static final String THREE_PROCESSES = "three-processes";
     private static final Pattern CLASS = Pattern.compile("(?m)^class (\\w+)");
     private static final Pattern COUNTER_OUTPUT = Pattern.compile("(?m)^(\\d+) (\\d+)\n");
@@ -94,7 +99,9 @@ class JavaBlocksIT {
 
         return programs.stream()
                 .map(program ->
-                        dynamicTest(program.page + ": " + program.mainClass(), () -> run(program)));
+                        dynamicTest(
+                                program.page + ": " + program.mainClass(),
+                                () -> assertTimeoutPreemptively(TIMEOUT, () -> run(program))));
     }
 
     private static List<Program> programs() throws IOException {
