@@ -1,6 +1,6 @@
 package io.balsa.server.net;
 
-import static io.balsa.server.net.HttpResponses.encoded;
+import static io.balsa.server.net.HttpExchange.encoded;
 import static io.netty.handler.codec.http.HttpResponseStatus.CONTINUE;
 import static io.netty.handler.codec.http.HttpVersion.HTTP_1_1;
 
@@ -9,10 +9,9 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.http.RequestDecoder;
 import io.balsa.raft.transport.RateLimitedLog;
-import io.balsa.server.net.HttpResponses.HttpRejection;
+import io.balsa.server.net.HttpExchange.HttpRejection;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.net.http.HttpResponse.StreamedBody;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientConnection.PortMemory;
 import io.balsa.server.net.limit.ClientPortLimits;
@@ -26,6 +25,7 @@ import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
@@ -37,7 +37,6 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
 /// One HTTP/1.1 connection. It processes one request at a time: pipelined requests are queued and
@@ -75,15 +74,13 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
     private Reservation partialHeadMemory;
     private boolean isPipelineOverflowed;
     private State state = State.READING;
-    private @Nullable PartialHttpRequest request;
+    private @Nullable HttpExchange request;
     private @Nullable Future<?> timer;
     private boolean catchingUp;
     private boolean draining;
 
-    /// Tells the handler of the current request that the connection has ended.
-    private CompletableFuture<Void> lost = new CompletableFuture<>();
-
-    private @Nullable ChunkedResponse streamed;
+    /// The request whose response is not complete yet.
+    private @Nullable HttpExchange served;
 
     /// Serves `handler`, or, if `rejection` is set, responds with it and closes.
     Http11Connection(
@@ -148,7 +145,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             return;
         }
         partialHeadMemory.release();
-        var bytes = PartialHttpRequest.bytes(decoder.partialHead());
+        var bytes = HttpExchange.bytes(decoder.partialHead());
         var reserved = client.reserve(client.unclassifiedRequests(), bytes);
         if (reserved == null) {
             reject(context, HttpResponse.error(503, memory.requestsFull()));
@@ -159,8 +156,8 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        if (streamed != null) {
-            streamed.onWritabilityChanged();
+        if (served != null) {
+            served.onWritabilityChanged();
         }
         context.fireChannelWritabilityChanged();
     }
@@ -168,10 +165,9 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         end();
-        if (streamed != null) {
-            streamed.stop();
+        if (served != null) {
+            served.onLost();
         }
-        lost.complete(null);
         context.fireChannelInactive();
     }
 
@@ -192,7 +188,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         if (pipelinedMemory.bytes() == 0) {
             pipelinedMemory = client.unclassifiedRequests().reservation();
         }
-        var bytes = PartialHttpRequest.bytesOfPart(message);
+        var bytes = HttpExchange.bytesOfPart(message);
         isPipelineOverflowed = isPipelineOverflowed || !pipelinedMemory.add(bytes);
         if (isPipelineOverflowed) {
             ReferenceCountUtil.release(message);
@@ -205,7 +201,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         try {
             if (message instanceof io.netty.handler.codec.http.HttpRequest head) {
                 partialHeadMemory.release();
-                request = new PartialHttpRequest(head, client);
+                request = new HttpExchange(head, client);
                 if (client.throttle().countRequest() || !request.isTrusted()) {
                     client.throttle().penalize(PENALTIES_PER_REQUEST);
                 }
@@ -234,121 +230,15 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         client.throttle().setReading(!isWaiting && pipelined.isEmpty());
     }
 
-    private void respond(ChannelHandlerContext context, PartialHttpRequest arrived) {
+    private void respond(ChannelHandlerContext context, HttpExchange arrived) {
         state = State.RESPONDING;
         stopTimer();
         if (!pipelined.isEmpty()) {
             limitWait(context);
         }
-        var reservation = arrived.responses().reservation();
-        lost = new CompletableFuture<>();
-        arrived.serve(handler, context.executor(), lost)
-                .thenApply(response -> sending(context, arrived, response, reservation))
-                .exceptionally(failure -> {
-                    var response = encoded(arrived.internalError(failure), arrived.isHead());
-                    return () -> send(context, arrived, response, reservation);
-                })
-                .thenAccept(sending -> {
-                    if (context.executor().inEventLoop()) {
-                        sending.run();
-                    } else {
-                        context.executor().execute(sending);
-                    }
-                });
-    }
-
-    /// Prepares a response. The returned task sends it, and must run on the event loop.
-    private Runnable sending(
-            ChannelHandlerContext context,
-            PartialHttpRequest arrived,
-            HttpResponse response,
-            Reservation reservation) {
-        var rest = response.rest();
-        if (rest != null) {
-            var head = HttpResponses.head(response);
-            return () -> stream(context, arrived, head, rest);
-        }
-        var encoded = encoded(withinBudget(response, reservation), arrived.isHead());
-        return () -> send(context, arrived, encoded, reservation);
-    }
-
-    /// The response, or a 503 if it exceeds the memory budget.
-    private HttpResponse withinBudget(HttpResponse response, Reservation reservation) {
-        var bytes = response.body().remaining();
-        return reservation.add(bytes) || bytes <= ClientPortLimits.ALLOWANCE_BYTES
-                ? response
-                : handler.rejected(HttpResponse.error(503, memory.responsesFull(bytes)));
-    }
-
-    private void send(
-            ChannelHandlerContext context,
-            PartialHttpRequest arrived,
-            FullHttpResponse response,
-            Reservation reservation) {
-        arrived.release();
-        if (state == State.ENDED) {
-            reservation.release();
-            return; // The client has disconnected.
-        }
-        if (arrived.isPenalty(response.status().code())) {
-            client.throttle().penalize(PENALTIES_PER_REQUEST);
-        }
-        var last = draining || !arrived.keepsAlive();
-        HttpUtil.setKeepAlive(response.headers(), arrived.version(), !last);
-        var sent = context.writeAndFlush(response);
-        sent.addListener(_ -> reservation.release());
         request = null;
-        awaitReader(context, sent);
-        readNextOrClose(context, sent, last);
-    }
-
-    private void readNextOrClose(ChannelHandlerContext context, ChannelFuture sent, boolean last) {
-        if (last) {
-            endRequests();
-            sent.addListener(_ -> context.close());
-        } else {
-            sent.addListener(
-                    _ -> client.throttle().afterPause(() -> readNext(context, sent.isSuccess())));
-        }
-    }
-
-    /// Sends the head, and lets the handler write the body.
-    private void stream(
-            ChannelHandlerContext context,
-            PartialHttpRequest arrived,
-            io.netty.handler.codec.http.HttpResponse head,
-            StreamedBody body) {
-        if (state == State.ENDED) {
-            arrived.release();
-            return; // The client has disconnected.
-        }
-        lost.thenRun(arrived::release);
-        // HTTP/1.0 has no chunked encoding: closing the connection ends the body.
-        var hasChunks = arrived.version().equals(HTTP_1_1);
-        var last = !hasChunks || draining || !arrived.keepsAlive();
-        HttpUtil.setTransferEncodingChunked(head, hasChunks);
-        HttpUtil.setKeepAlive(head.headers(), arrived.version(), !last);
-        context.writeAndFlush(head);
-        request = null;
-        streamed =
-                new ChunkedResponse(
-                        new Chunks(
-                                context,
-                                () -> {
-                                    arrived.release();
-                                    endStream(context, last);
-                                }),
-                        body,
-                        arrived.responses(),
-                        limits.timeouts().responseTimeoutNanos());
-        streamed.begin();
-    }
-
-    private void endStream(ChannelHandlerContext context, boolean last) {
-        streamed = null;
-        var sent = context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT);
-        awaitReader(context, sent);
-        readNextOrClose(context, sent, last || draining);
+        served = arrived;
+        arrived.serve(handler, new Output(context, arrived));
     }
 
     /// The next request is processed only after the response has been sent. Otherwise a client that
@@ -370,7 +260,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
                     context.executor()
                             .schedule(
                                     () -> {
-                                        HttpResponses.logSlowReader(client.address());
+                                        HttpExchange.logSlowReader(client);
                                         context.close();
                                     },
                                     timeouts,
@@ -441,7 +331,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         if (!decoder.isWithinRequest()) {
             context.close();
         } else {
-            reject(context, HttpResponses.REQUEST_TIMEOUT);
+            reject(context, HttpExchange.REQUEST_TIMEOUT);
         }
     }
 
@@ -451,7 +341,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void endRequests() {
-        if (request != null && state == State.READING) {
+        if (request != null) {
             request.release();
         }
         state = State.ENDED;
@@ -469,9 +359,58 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// Sends a streamed body with chunked encoding.
-    private record Chunks(ChannelHandlerContext context, Runnable onEnd)
-            implements ChunkedResponse.Transport {
+    /// Sends the response to one request.
+    private final class Output implements HttpExchange.Output {
+        private final ChannelHandlerContext context;
+        private final HttpExchange exchange;
+        private boolean isLast;
+
+        Output(ChannelHandlerContext context, HttpExchange exchange) {
+            this.context = context;
+            this.exchange = exchange;
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            if (context.executor().inEventLoop()) {
+                task.run();
+            } else {
+                context.executor().execute(task);
+            }
+        }
+
+        @Override
+        public void send(FullHttpResponse response, Runnable onWritten) {
+            if (state == State.ENDED) {
+                onWritten.run();
+                return; // The client has disconnected.
+            }
+            if (exchange.isPenalty(response.status().code())) {
+                client.throttle().penalize(PENALTIES_PER_REQUEST);
+            }
+            setKeepAlive(response, true);
+            finish(context.writeAndFlush(response).addListener(_ -> onWritten.run()));
+        }
+
+        @Override
+        public void refuse(HttpResponse response) {
+            send(encoded(handler.rejected(response), exchange.isHead()), () -> {});
+        }
+
+        /// HTTP/1.0 has no chunked encoding: closing the connection ends the body.
+        @Override
+        public void begin(HttpMessage head) {
+            var hasChunks = exchange.version().equals(HTTP_1_1);
+            HttpUtil.setTransferEncodingChunked(head, hasChunks);
+            setKeepAlive(head, hasChunks);
+            context.writeAndFlush(head);
+        }
+
+        private void setKeepAlive(HttpMessage head, boolean isPossible) {
+            isLast = !isPossible || draining || !exchange.keepsAlive();
+            HttpUtil.setKeepAlive(head.headers(), exchange.version(), !isLast);
+        }
+
         @Override
         public boolean isWritable() {
             return context.channel().isWritable();
@@ -484,7 +423,19 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
 
         @Override
         public void end() {
-            onEnd.run();
+            finish(context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT));
+        }
+
+        private void finish(ChannelFuture sent) {
+            served = null;
+            awaitReader(context, sent);
+            if (isLast || draining) {
+                endRequests();
+                sent.addListener(_ -> context.close());
+            } else {
+                sent.addListener(_ ->
+                        client.throttle().afterPause(() -> readNext(context, sent.isSuccess())));
+            }
         }
 
         @Override

@@ -2,10 +2,11 @@ package io.balsa.server.net;
 
 import static io.netty.handler.codec.http.HttpResponseStatus.CONTINUE;
 
-import io.balsa.server.net.HttpResponses.HttpRejection;
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.server.net.HttpExchange.HttpRejection;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.net.http.HttpResponse.StreamedBody;
 import io.balsa.server.net.http2.Http2Handler.Http2Exchange;
 import io.balsa.server.net.http2.Http2Output;
 import io.balsa.server.net.http2.Http2Output.Data;
@@ -14,7 +15,6 @@ import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpMessage;
@@ -29,29 +29,27 @@ import io.netty.handler.codec.http2.HttpConversionUtil;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// A request on an HTTP/2 stream that is not a gRPC call, and its response. Confined to the
 /// connection's event loop.
-final class Http2Request implements Http2Exchange {
+final class Http2Request implements Http2Exchange, HttpExchange.Output {
     /// The unsent bytes of a streamed body at which its writer should wait.
     private static final int UNSENT_BYTES_MAX = 64 << 10;
-
-    /// The approximate memory of a stream whose response waits.
-    private static final int STREAM_BYTES = 1 << 10;
 
     private final Http2Stream stream;
     private final Http2Output output;
     private final HttpHandler handler;
     private final ClientConnection client;
     private final ClientPortLimits limits;
-    private final CompletableFuture<Void> lost = new CompletableFuture<>();
+    private final AtomicLong unsentBytes = new AtomicLong();
 
     /// Null once it is complete or was rejected.
-    private @Nullable PartialHttpRequest arriving;
+    private @Nullable HttpExchange arriving;
 
-    private @Nullable ChunkedResponse streamed;
+    /// Null once its response is complete.
+    private @Nullable HttpExchange served;
+
     private int windowBytes;
     private boolean isHead;
     private boolean hasEnded;
@@ -69,10 +67,10 @@ final class Http2Request implements Http2Exchange {
         this.windowBytes = client.streamWindowBytes();
     }
 
-    Http2Request begin(Http2Headers headers) throws Http2Exception {
+    Http2Request open(Http2Headers headers) throws Http2Exception {
         isHead = HttpMethod.HEAD.asciiName().contentEquals(headers.method());
         try {
-            var request = new PartialHttpRequest(head(headers), client);
+            var request = new HttpExchange(head(headers), client);
             arriving = request;
             request.onLasting(() -> output.onLasting(stream));
             client.throttle().penalize(request.isTrusted() ? 0 : 1);
@@ -81,7 +79,7 @@ final class Http2Request implements Http2Exchange {
                 output.send(new Headers(stream, goOn, true, false));
             }
         } catch (HttpRejection wrong) {
-            reject(wrong.response());
+            refuse(wrong.response());
         }
         return this;
     }
@@ -105,66 +103,35 @@ final class Http2Request implements Http2Exchange {
                 }
             }
         } catch (HttpRejection wrong) {
-            reject(wrong.response());
+            refuse(wrong.response());
         }
         return arriving == null || !arriving.isWaiting();
     }
 
     @Override
     public void onEndOfRequest() {
-        var request = arriving;
-        arriving = null;
-        if (request != null) {
-            var _ =
-                    request.serve(handler, output.eventLoop(), lost)
-                            .thenApply(response -> sending(request, response))
-                            .exceptionally(
-                                    failure -> sending(request, request.internalError(failure)))
-                            .thenAccept(output::execute);
+        if (arriving != null) {
+            served = arriving;
+            arriving = null;
+            served.serve(handler, this);
         }
     }
 
-    /// Charges a response to its budget, on the thread that has created it. The returned task sends
-    /// it, and must run on the event loop.
-    private Runnable sending(PartialHttpRequest request, HttpResponse response) {
-        var body = response.rest();
-        if (body != null) {
-            var head = HttpResponses.head(response);
-            return () -> stream(request, head, body);
-        }
-        var encoded = HttpResponses.encoded(response, isHead);
-        var bytes = STREAM_BYTES + response.body().remaining();
-        var memory = client.reserve(request.responses(), bytes);
-        request.release();
-        if (memory != null) {
-            return () -> {
-                client.throttle().penalize(request.isPenalty(encoded.status().code()) ? 1 : 0);
-                send(encoded, memory::release);
-            };
-        }
-        return () -> reject(HttpResponse.error(503, client.memory().responsesFull(bytes)));
-    }
-
-    private void stream(PartialHttpRequest request, HttpMessage head, StreamedBody body) {
-        var _ = lost.thenRun(request::release);
-        if (!lost.isDone()) {
-            sendHeaders(head);
-            var timeoutNanos = limits.timeouts().responseTimeoutNanos();
-            streamed =
-                    new ChunkedResponse(
-                            new Chunks(request), body, request.responses(), timeoutNanos);
-            streamed.begin();
-        }
+    @Override
+    public void execute(Runnable task) {
+        output.execute(task);
     }
 
     /// A client that has not even read its earlier rejections gets no reason.
-    private void reject(HttpResponse response) {
+    @Override
+    public void refuse(HttpResponse response) {
         abandonRequest();
         client.throttle().penalize(1);
-        var encoded = HttpResponses.encoded(handler.rejected(response), isHead);
+        var encoded = HttpExchange.encoded(handler.rejected(response), isHead);
         var memory = client.allowance().reservation();
         if (memory.add(encoded.content().readableBytes())) {
-            send(encoded, memory::release);
+            begin(encoded);
+            end(encoded.content(), memory::release);
         } else {
             hasEnded = true;
             output.send(
@@ -176,17 +143,51 @@ final class Http2Request implements Http2Exchange {
         }
     }
 
-    private void send(FullHttpResponse response, Runnable onWritten) {
-        sendHeaders(response);
+    @Override
+    public void send(FullHttpResponse response, Runnable onWritten) {
+        client.throttle()
+                .penalize(requireNonNull(served).isPenalty(response.status().code()) ? 1 : 0);
+        begin(response);
         end(response.content(), onWritten);
     }
 
-    private void sendHeaders(HttpMessage head) {
+    @Override
+    public void begin(HttpMessage head) {
         output.send(
                 new Headers(stream, HttpConversionUtil.toHttp2Headers(head, true), false, false));
     }
 
+    @Override
+    public boolean isWritable() {
+        return unsentBytes.get() < UNSENT_BYTES_MAX;
+    }
+
+    @Override
+    public void write(ByteBuf chunk, Runnable onWritten) {
+        var size = chunk.readableBytes();
+        unsentBytes.addAndGet(size);
+        Runnable onEnd =
+                () -> {
+                    onWritten.run();
+                    if (unsentBytes.getAndAdd(-size) >= UNSENT_BYTES_MAX && served != null) {
+                        output.execute(served::onWritabilityChanged);
+                    }
+                };
+        output.send(new Data(stream, chunk, false, onEnd));
+    }
+
+    @Override
+    public void abort() {
+        output.execute(() -> output.reset(stream, Http2Error.CANCEL));
+    }
+
+    @Override
+    public void end() {
+        end(Unpooled.EMPTY_BUFFER, () -> {});
+    }
+
     private void end(ByteBuf bytes, Runnable onWritten) {
+        served = null;
         hasEnded = true;
         waitingSinceNanos = System.nanoTime();
         output.send(new Data(stream, bytes, true, onWritten));
@@ -196,9 +197,9 @@ final class Http2Request implements Http2Exchange {
     public boolean checkTimeouts(long nowNanos) {
         var waitedNanos = nowNanos - waitingSinceNanos;
         if (arriving != null && waitedNanos >= limits.timeouts().requestTimeoutNanos()) {
-            reject(HttpResponses.REQUEST_TIMEOUT);
+            refuse(HttpExchange.REQUEST_TIMEOUT);
         } else if (hasEnded && waitedNanos >= limits.timeouts().responseTimeoutNanos()) {
-            HttpResponses.logSlowReader(client.address());
+            HttpExchange.logSlowReader(client);
             output.reset(stream, Http2Error.CANCEL);
         }
         return true;
@@ -208,11 +209,8 @@ final class Http2Request implements Http2Exchange {
     public void onClosed() {
 
         abandonRequest();
-        if (streamed != null) {
-            streamed.stop();
-        }
-        if (!hasEnded) {
-            lost.complete(null);
+        if (served != null) {
+            served.onLost();
         }
     }
 
@@ -220,53 +218,6 @@ final class Http2Request implements Http2Exchange {
         if (arriving != null) {
             arriving.release();
             arriving = null;
-        }
-    }
-
-    /// Sends a streamed body in data frames.
-    private final class Chunks implements ChunkedResponse.Transport {
-        private final PartialHttpRequest request;
-        private final AtomicLong unsentBytes = new AtomicLong();
-
-        Chunks(PartialHttpRequest request) {
-            this.request = request;
-        }
-
-        @Override
-        public ChannelHandlerContext context() {
-            return output.context();
-        }
-
-        @Override
-        public boolean isWritable() {
-            return unsentBytes.get() < UNSENT_BYTES_MAX;
-        }
-
-        @Override
-        public void write(ByteBuf chunk, Runnable onWritten) {
-            var size = chunk.readableBytes();
-            unsentBytes.addAndGet(size);
-            Runnable onEnd =
-                    () -> {
-                        onWritten.run();
-                        var before = unsentBytes.getAndAdd(-size);
-                        if (before >= UNSENT_BYTES_MAX && streamed != null) {
-                            output.execute(streamed::onWritabilityChanged);
-                        }
-                    };
-            output.send(new Data(stream, chunk, false, onEnd));
-        }
-
-        @Override
-        public void end() {
-            streamed = null;
-            request.release();
-            Http2Request.this.end(Unpooled.EMPTY_BUFFER, () -> {});
-        }
-
-        @Override
-        public void abort() {
-            output.execute(() -> output.reset(stream, Http2Error.CANCEL));
         }
     }
 }

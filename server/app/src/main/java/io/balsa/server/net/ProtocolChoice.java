@@ -147,7 +147,7 @@ final class ProtocolChoice extends ByteToMessageDecoder {
         return (stream, headers) ->
                 GrpcHeaders.isCall(headers)
                         ? grpc.begin(stream, headers)
-                        : new Http2Request(stream, output, handler, client).begin(headers);
+                        : new Http2Request(stream, output, handler, client).open(headers);
     }
 
     private void serveHttp1(ChannelHandlerContext context, @Nullable HttpResponse rejection) {

@@ -115,10 +115,6 @@ public final class Http2Output {
         return context.executor();
     }
 
-    public ChannelHandlerContext context() {
-        return context;
-    }
-
     /// Queues a frame without waking the event loop, because a [#send] will follow soon.
     public void queue(Frame frame) {
         queue.add(frame);

@@ -1,16 +1,19 @@
 package io.balsa.server.net;
 
+import static io.netty.handler.codec.http.HttpVersion.HTTP_1_1;
+
 import static java.lang.Math.max;
 import static java.lang.Math.min;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.raft.http.RequestDecoder;
 import io.balsa.raft.transport.RateLimitedLog;
-import io.balsa.server.net.HttpResponses.HttpRejection;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpRequest.HttpConnection;
 import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http.HttpResponse.StreamedBody;
 import io.balsa.server.net.http.HttpTarget;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientConnection.PortMemory;
@@ -23,40 +26,55 @@ import io.balsa.server.service.request.CallerCredentials;
 import io.balsa.server.service.request.RequestMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpMessage;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
+import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/// A request whose head has arrived, and whose body may still be arriving.
-final class PartialHttpRequest implements RequestMemory {
+/// A request and its response, in either version of HTTP: the limits, the memory, the call of the
+/// handler and streaming. It begins when the head has arrived; an [Output] frames the response.
+final class HttpExchange implements RequestMemory {
     /// The approximate memory of a head, and of each of its headers, in addition to their
     /// characters.
     private static final int HEAD_BYTES = 512;
 
     private static final int HEADER_BYTES = 160;
 
+    /// The same of a response that waits to be sent.
+    private static final int RESPONSE_BYTES = 1 << 10;
+
+    static final HttpResponse REQUEST_TIMEOUT =
+            HttpResponse.error(
+                    408, "the request did not arrive completely within the request timeout");
+
     private static final int GOOD_PART_BYTES = 8 << 10;
 
     /// Rejections that a client can provoke indefinitely.
     private static final Set<Integer> REJECTIONS = Set.of(400, 401, 403, 429, 503);
 
-    private static final RateLimitedLog UNEXPECTED =
-            RateLimitedLog.everyMinute(LoggerFactory.getLogger(PartialHttpRequest.class));
+    private static final RateLimitedLog LOG =
+            RateLimitedLog.everyMinute(LoggerFactory.getLogger(HttpExchange.class));
 
     private final io.netty.handler.codec.http.HttpRequest head;
     private final HttpMethod method;
@@ -87,10 +105,39 @@ final class PartialHttpRequest implements RequestMemory {
     private boolean isWaiting;
     private Runnable onLasting = () -> {};
 
+    /// Tells the handler that the client has gone.
+    private final CompletableFuture<Void> lost = new CompletableFuture<>();
+
+    private @Nullable Chunks streamed;
+
+    /// Sends a response in one version of HTTP. Only [#execute], [#isWritable], [#write] and
+    /// [#abort] are called off the event loop.
+    interface Output {
+        /// Runs a task on the event loop.
+        void execute(Runnable task);
+
+        void send(FullHttpResponse response, Runnable onWritten);
+
+        /// Sends a short error, for which there may be no memory.
+        void refuse(HttpResponse response);
+
+        /// Sends the head of a response whose body follows in chunks.
+        void begin(HttpMessage head);
+
+        boolean isWritable();
+
+        /// Sends a chunk. `onWritten` runs on the event loop.
+        void write(ByteBuf chunk, Runnable onWritten);
+
+        void end();
+
+        void abort();
+    }
+
     /// Parses the head.
     ///
     /// @throws HttpRejection if it violates HTTP or exceeds a limit
-    PartialHttpRequest(io.netty.handler.codec.http.HttpRequest head, ClientConnection client)
+    HttpExchange(io.netty.handler.codec.http.HttpRequest head, ClientConnection client)
             throws HttpRejection {
         this.limits = client.limits();
         this.memory = client.memory();
@@ -150,11 +197,6 @@ final class PartialHttpRequest implements RequestMemory {
 
     boolean isTrusted() {
         return owner.isTrusted();
-    }
-
-    /// The budget for its response.
-    MemoryBudget responses() {
-        return responses;
     }
 
     /// Releases the request's memory, after its response or when it is abandoned.
@@ -231,22 +273,84 @@ final class PartialHttpRequest implements RequestMemory {
         }
     }
 
-    /// Passes the complete request to `handler`. This object does not retain the body.
-    ///
-    /// @param lost see [HttpConnection]
-    CompletionStage<HttpResponse> serve(
-            HttpHandler handler, Executor eventLoop, CompletableFuture<Void> lost) {
-        try {
-            return handler.handle(whole(eventLoop, lost));
-        } catch (RuntimeException failure) {
-            return CompletableFuture.failedStage(failure);
+    /// Passes the complete request to `handler`, and its response to `output`. This object does not
+    /// retain the body.
+    void serve(HttpHandler handler, Output output) {
+        var _ =
+                CompletableFuture.completedStage(handler)
+                        .thenCompose(it -> it.handle(whole()))
+                        .thenApply(response -> sending(response, output))
+                        .exceptionally(failure -> sending(internalError(failure), output))
+                        .thenAccept(output::execute);
+    }
+
+    /// Charges a response to its budget, on the thread that has created it. The returned task sends
+    /// it, and must run on the event loop.
+    private Runnable sending(HttpResponse response, Output output) {
+        var rest = response.rest();
+        if (rest != null) {
+            var first =
+                    new DefaultHttpResponse(
+                            HTTP_1_1, HttpResponseStatus.valueOf(response.status()));
+            response.headers().forEach(first.headers()::set);
+            return () -> stream(first, rest, output);
+        }
+        var encoded = encoded(response, isHead());
+        var bytes = RESPONSE_BYTES + response.body().remaining();
+        memoryReservation.end(); // It may hold the connection's allowance.
+        var reserved = client.reserve(responses, bytes);
+        release();
+        return reserved == null
+                ? () -> output.refuse(HttpResponse.error(503, memory.responsesFull(bytes)))
+                : () -> output.send(encoded, reserved::release);
+    }
+
+    private void stream(HttpMessage first, StreamedBody rest, Output output) {
+        var _ = lost.thenRun(this::release);
+        if (!lost.isDone()) {
+            output.begin(first);
+            streamed = new Chunks(output, rest);
+            rest.begin(streamed);
         }
     }
 
+    void onWritabilityChanged() {
+        if (streamed != null && streamed.isWritable()) {
+            streamed.source.onWritable();
+        }
+    }
+
+    /// The connection or the stream has closed.
+    void onLost() {
+        if (streamed != null) {
+            streamed.stop();
+        }
+        lost.complete(null);
+    }
+
+    /// The length is that of the body, even if the body is omitted (RFC 9110 §9.3.2).
+    static FullHttpResponse encoded(HttpResponse response, boolean headOnly) {
+        var body = response.body().duplicate();
+        var encoded =
+                new DefaultFullHttpResponse(
+                        HTTP_1_1,
+                        HttpResponseStatus.valueOf(response.status()),
+                        headOnly ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(body));
+        response.headers().forEach(encoded.headers()::set);
+        HttpUtil.setContentLength(encoded, body.remaining());
+        return encoded;
+    }
+
+    static void logSlowReader(ClientConnection client) {
+        LOG.warn(
+                "unread responses",
+                client.address() + " did not read its response within the response timeout");
+    }
+
     /// The response if the handler has failed.
-    HttpResponse internalError(Throwable failure) {
+    private HttpResponse internalError(Throwable failure) {
         memory.checkOutOfMemory(failure);
-        UNEXPECTED.unexpected("could not handle " + this, failure);
+        LOG.unexpected("could not handle " + this, failure);
         return HttpResponse.error(500, "internal error, see the log of this member");
     }
 
@@ -256,10 +360,10 @@ final class PartialHttpRequest implements RequestMemory {
         return isTrusted() && REJECTIONS.contains(status);
     }
 
-    private HttpRequest whole(Executor eventLoop, CompletableFuture<Void> lost) {
+    private HttpRequest whole() {
         var connection =
                 new HttpConnection(
-                        eventLoop,
+                        client.eventLoop(),
                         client.address(),
                         client.tlsSession(),
                         lost,
@@ -271,7 +375,7 @@ final class PartialHttpRequest implements RequestMemory {
     }
 
     private Optional<Runnable> reserveResponse(long bytes) {
-        var memoryReservation = responses().reservation();
+        var memoryReservation = responses.reservation();
         return memoryReservation.add(bytes)
                 ? Optional.of(memoryReservation::release)
                 : Optional.empty();
@@ -384,5 +488,116 @@ final class PartialHttpRequest implements RequestMemory {
 
     private static HttpRejection unknown(io.netty.handler.codec.http.HttpRequest head) {
         return new HttpRejection(501, "unknown method " + head.method().name());
+    }
+
+    /// A response that is sent in chunks. It may last for days, so the timeout applies only to a
+    /// client that makes no progress at all: it is disconnected after one to two timeouts.
+    private final class Chunks implements StreamedBody.Output {
+        private final Output output;
+        private final StreamedBody source;
+        private final Future<?> timer;
+        private final AtomicInteger unsentParts = new AtomicInteger();
+        private volatile boolean isDone;
+
+        // Used by the event loop only.
+        private long sentParts;
+        private long sentBefore;
+        private boolean waitedBefore;
+
+        Chunks(Output output, StreamedBody source) {
+            this.output = output;
+            this.source = source;
+            var nanos = limits.timeouts().responseTimeoutNanos();
+            timer =
+                    client.eventLoop()
+                            .scheduleWithFixedDelay(this::checkProgress, nanos, nanos, NANOSECONDS);
+        }
+
+        void stop() {
+            isDone = true;
+            timer.cancel(false);
+        }
+
+        @Override
+        public boolean isWritable() {
+            return output.isWritable();
+        }
+
+        @Override
+        public boolean write(ByteBuffer part) {
+            if (isDone) {
+                return true;
+            }
+            var reservation = responses.reservation();
+            if (!reservation.add(part.remaining())) {
+                return false;
+            }
+            unsentParts.incrementAndGet();
+            output.write(
+                    Unpooled.wrappedBuffer(part),
+                    () -> {
+                        reservation.release();
+                        unsentParts.decrementAndGet();
+                        sentParts++;
+                    });
+            return true;
+        }
+
+        @Override
+        public void end() {
+            if (!isDone) {
+                stop();
+                client.eventLoop()
+                        .execute(() -> {
+                            streamed = null;
+                            release();
+                            output.end();
+                        });
+            }
+        }
+
+        @Override
+        public void abort() {
+            if (!isDone) {
+                stop();
+                output.abort();
+            }
+        }
+
+        private void checkProgress() {
+            var waits = unsentParts.get() > 0;
+            if (waits && waitedBefore && sentParts == sentBefore) {
+                logSlowReader(client);
+                abort();
+            }
+            waitedBefore = waits;
+            sentBefore = sentParts;
+        }
+    }
+
+    /// A request rejected before any handler sees it. The connection is closed, because the bytes
+    /// that follow cannot be trusted.
+    static final class HttpRejection extends Exception {
+        private static final long serialVersionUID = 1;
+
+        /// A reason may quote the request.
+        private static final int REASON_CHARACTERS_MAX = 256;
+
+        private final int status;
+
+        HttpRejection(int status, String why) {
+            super(
+                    why.length() > REASON_CHARACTERS_MAX
+                            ? why.substring(0, REASON_CHARACTERS_MAX) + "…"
+                            : why,
+                    null,
+                    false,
+                    false);
+            this.status = status;
+        }
+
+        HttpResponse response() {
+            return HttpResponse.error(status, String.valueOf(getMessage()));
+        }
     }
 }
