@@ -167,11 +167,6 @@
       <artifactId>netty-pkitesting</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>io.etcd</groupId>
-      <artifactId>jetcd-core</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- Optional at run time. -->
     <dependency>
       <groupId>org.rocksdb</groupId>

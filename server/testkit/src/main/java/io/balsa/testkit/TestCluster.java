@@ -1,25 +1,31 @@
 package io.balsa.testkit;
 
+import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.testkit.contract.Polling;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
+import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
+import io.balsa.server.startup.StartException;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
 
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -35,63 +41,106 @@ public class TestCluster implements AfterEachCallback {
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
-    /// Starts a single-member cluster, and waits until the member is the leader.
+    /// A single-member cluster that has elected itself and applied its first entry.
     public Server alone() throws Exception {
-        var server = start(FreePorts.choose(1), true).getFirst();
-        await(() -> leads(server));
+        return alone(Map.of());
+    }
+
+    /// A single-member cluster with additional settings.
+    public Server alone(Map<String, String> more) throws Exception {
+        var settings = new HashMap<>(settings(directory()));
+        settings.putAll(more);
+        var server = start(settings);
+        await(() -> leads(server) && server.state().appliedIndex() > 0);
         return server;
     }
 
-    /// Starts a single-member cluster with additional settings.
-    public Server alone(Map<String, String> more) throws Exception {
-        var settings = new HashMap<>(more);
-        settings.put("node.listen_addr", "127.0.0.1:0");
-        settings.put("node.data_dir", directory().toString());
-        settings.putIfAbsent("http.listen_addr", "127.0.0.1:0");
-        settings.put("cluster.bootstrap", "true");
-        return start(settings);
+    /// Three members whose leader survives a stall on a busy machine.
+    public List<Server> three() throws Exception {
+        return three(Map.of("raft.election_timeout_ms", "2000"));
     }
 
-    /// Starts a three-member cluster, and waits until it has a leader and tolerates the loss of any
-    /// one member.
-    public List<Server> three() throws Exception {
-        var servers = start(FreePorts.choose(3), true);
-        for (var server : servers) {
-            await(() -> server.state().leader() != null);
-        }
-        await(() -> servers.stream().anyMatch(server -> server.state().allVotersProven()));
-        return servers;
+    /// Three members with additional settings.
+    public List<Server> three(Map<String, String> more) throws Exception {
+        var settings = settingsOfThree();
+        settings.forEach(each -> each.putAll(more));
+        return startAll(settings);
     }
 
     /// Starts three members without bootstrapping their cluster.
     public List<Server> threeUnbootstrapped() throws Exception {
-        return start(FreePorts.choose(3), false);
-    }
-
-    private List<Server> start(List<Integer> ports, boolean bootstrap) throws Exception {
         var servers = new ArrayList<Server>();
-        for (var self = ports.size(); self >= 1; self--) { // Member 1 bootstraps the cluster.
-            var settings = new HashMap<String, String>();
-            settings.put("node.node_id", "" + self);
-            settings.put("node.listen_addr", "127.0.0.1:" + ports.get(self - 1));
-            settings.put("node.data_dir", directory().toString());
-            settings.put("http.listen_addr", "127.0.0.1:0");
-            settings.put("internal.check_contracts", "true");
-            settings.put("raft.heartbeat_interval_ms", "100");
-            // Long enough for a leader to survive a stall on a busy machine.
-            settings.put("raft.election_timeout_ms", "2000");
-            settings.put("cluster.bootstrap", Boolean.toString(bootstrap && self == 1));
-            if (ports.size() > 1) {
-                settings.put("cluster.peers", others(self, ports));
-            }
-            servers.addFirst(start(settings));
+        for (var settings : settingsOfThree()) {
+            settings.putAll(
+                    Map.of("cluster.bootstrap", "false", "raft.election_timeout_ms", "2000"));
+            servers.add(start(settings));
         }
         return servers;
     }
 
-    private Server start(Map<String, String> settings) throws Exception {
-        settings.putIfAbsent("internal.log_segment_bytes", "" + SEGMENT_BYTES);
+    /// Starts a cluster that has a leader and tolerates the loss of any one member. Member 1 starts
+    /// last, because it bootstraps the cluster and is elected immediately if the others are
+    /// running.
+    public List<Server> startAll(List<Map<String, String>> settings) throws Exception {
+        var servers = new ArrayList<Server>();
+        for (var each : settings.reversed()) {
+            servers.addFirst(start(each));
+        }
+        servers.forEach(TestCluster::awaitLeader);
+        await(() -> servers.stream().anyMatch(server -> server.state().allVotersProven()));
+        return servers;
+    }
+
+    /// The settings of a single member on any free ports.
+    public static Map<String, String> settings(Path directory) {
+        return Map.of(
+                "internal.check_contracts", "true",
+                "internal.log_segment_bytes", "" + SEGMENT_BYTES,
+                "node.listen_addr", "127.0.0.1:0",
+                "node.data_dir", directory.toString(),
+                "http.listen_addr", "127.0.0.1:0",
+                "cluster.bootstrap", "true");
+    }
+
+    /// The mutable settings of a three-member cluster. Client ports are fixed, as in production:
+    /// peers learn an ephemeral port only when they reconnect.
+    public List<Map<String, String>> settingsOfThree() throws IOException {
+        var ports = FreePorts.choose(6);
+        var all = new ArrayList<Map<String, String>>();
+        for (var id = 1; id <= 3; id++) {
+            var settings = new HashMap<>(settings(directory()));
+            settings.put("node.node_id", Integer.toString(id));
+            settings.put("node.listen_addr", "127.0.0.1:" + ports.get(id - 1));
+            settings.put("http.listen_addr", "127.0.0.1:" + ports.get(id + 2));
+            settings.put("cluster.peers", others(id, ports.subList(0, 3)));
+            settings.put("cluster.bootstrap", Boolean.toString(id == 1));
+            all.add(settings);
+        }
+        return all;
+    }
+
+    /// Starts a member with only these settings.
+    public Server start(Map<String, String> settings) throws ConfigException, StartException {
         return keep(Server.start(ConfigReader.withoutFile(settings)));
+    }
+
+    /// A plaintext channel, which is closed when the test ends.
+    public ManagedChannel channel(Server server) {
+        var channel =
+                NettyChannelBuilder.forAddress(server.clientAddress().socketAddress())
+                        .usePlaintext()
+                        .build();
+        open.push(() -> channel.shutdownNow().awaitTermination(30, TimeUnit.SECONDS));
+        return channel;
+    }
+
+    public static URI uri(Server server, String target) {
+        return URI.create("http://" + server.clientAddress() + target);
+    }
+
+    /// Waits until the member knows a leader.
+    public static void awaitLeader(Server server) {
+        await(() -> server.state().leader() != null);
     }
 
     /// Closes `closeable` when the test ends.
@@ -154,15 +203,10 @@ public class TestCluster implements AfterEachCallback {
         return "127.0.0.1:" + FreePorts.one();
     }
 
-    private Path directory() throws IOException {
+    /// A new directory, which is deleted when the test ends.
+    public Path directory() throws IOException {
         var directory = Files.createTempDirectory("balsa-test-");
-        open.addLast(() -> {
-            try (var paths = Files.walk(directory)) {
-                for (var path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(path);
-                }
-            }
-        });
+        open.addLast(() -> FileDisk.deleteDirectory(directory));
         return directory;
     }
 

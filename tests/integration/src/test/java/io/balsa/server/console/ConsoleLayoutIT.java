@@ -9,7 +9,7 @@ import ch.qos.logback.classic.Logger;
 
 import io.balsa.server.Server;
 import io.balsa.server.TestHttpClient;
-import io.balsa.server.TestMembers;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,7 +57,7 @@ class ConsoleLayoutIT {
 
     @RegisterExtension static final Browser BROWSER = new Browser();
 
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final TestCluster members = new TestCluster();
 
     @RegisterExtension final TestHttpClient http = new TestHttpClient();
 
@@ -75,9 +75,9 @@ class ConsoleLayoutIT {
 
     @Test
     void fitsPhonesAndWideScreensInBothLanguages() throws Exception {
-        var server = TestMembers.leader(members.three());
+        var server = TestCluster.leader(members.three());
         fill(server);
-        var page = BROWSER.open(TestMembers.uri(server, "/console/"));
+        var page = BROWSER.open(TestCluster.uri(server, "/console/"));
         page.awaitText("It tolerates the failure of one member");
         screenshotAll(page, server, "en", 1280, "light");
         page.choose("Language", "中文");
@@ -92,7 +92,7 @@ class ConsoleLayoutIT {
             throws Exception {
         page.resize(width, 800, theme);
         for (var view : VIEWS) {
-            page.go(TestMembers.uri(server, "/console/#/" + view.link));
+            page.go(TestCluster.uri(server, "/console/#/" + view.link));
             var link = "document.querySelector('.views a[aria-current]')";
             page.await("%s.hash === '#/%s'".formatted(link, view.name()));
             page.await("document.querySelector('main %s')".formatted(view.content));

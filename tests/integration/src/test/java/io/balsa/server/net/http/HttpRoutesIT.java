@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.balsa.server.TestHttpClient;
-import io.balsa.server.TestMembers;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -17,7 +17,7 @@ import java.util.List;
 
 /// What the routes need from a real port and a real data directory.
 class HttpRoutesIT {
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final TestCluster members = new TestCluster();
     @RegisterExtension final TestHttpClient http = new TestHttpClient();
 
     @Test
@@ -51,7 +51,7 @@ class HttpRoutesIT {
 
     @Test
     void isUnhealthyWhenItsDataDirectoryIsNotWritable() throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.directory()));
+        var settings = new HashMap<>(TestCluster.settings(members.directory()));
         var server = members.start(settings);
         var directory = Path.of(settings.get("node.data_dir"));
         Files.createDirectory(directory.resolve("PROBE"));
@@ -67,7 +67,7 @@ class HttpRoutesIT {
     void isAliveWhileItsDiskIsFull() throws Exception {
         var full = Path.of("/dev/full");
         assumeTrue(Files.exists(full), "there is no /dev/full here");
-        var settings = new HashMap<>(TestMembers.settings(members.directory()));
+        var settings = new HashMap<>(TestCluster.settings(members.directory()));
         var server = members.start(settings);
         var directory = Path.of(settings.get("node.data_dir"));
         Files.createSymbolicLink(directory.resolve("PROBE"), full);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.balsa.testkit.TestCluster;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -13,7 +15,7 @@ import java.util.Map;
 
 /// Requests that the client port rejects are counted and get a request id, like all others.
 class PortRejectionsIT {
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final TestCluster members = new TestCluster();
 
     @Test
     void countsThemAndGivesThemAnId() throws Exception {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
 import io.balsa.server.TestHttpClient;
-import io.balsa.server.TestMembers;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -25,23 +25,23 @@ import java.util.regex.Pattern;
 class ConsoleMembersIT {
     @RegisterExtension static final Browser BROWSER = new Browser();
 
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final TestCluster members = new TestCluster();
 
     @RegisterExtension final TestHttpClient http = new TestHttpClient();
 
     private static BrowserPage open(Server server, String view) throws Exception {
-        return BROWSER.open(TestMembers.uri(server, "/console/#/" + view));
+        return BROWSER.open(TestCluster.uri(server, "/console/#/" + view));
     }
 
     @Test
     void showsTheClustersVerdictBehindAProxyThatReachesOneMember() throws Exception {
         var servers = members.three();
-        var leader = TestMembers.leader(servers);
+        var leader = TestCluster.leader(servers);
         var followers = servers.stream().filter(server -> !server.equals(leader)).toList();
         http.post(leader, "/kv/motd", "still readable");
-        try (var proxy = new ReverseProxy(TestMembers.uri(followers.getFirst(), "/"))) {
+        try (var proxy = new ReverseProxy(TestCluster.uri(followers.getFirst(), "/"))) {
             var page = BROWSER.open(URI.create("about:blank"));
-            page.block(servers.stream().map(server -> TestMembers.uri(server, "/")).toList());
+            page.block(servers.stream().map(server -> TestCluster.uri(server, "/")).toList());
             page.go(proxy.uri("/console/"));
             page.awaitText("The cluster is healthy. It tolerates the failure of one member.");
             page.awaitCount(".node.good", 3);
@@ -88,18 +88,18 @@ class ConsoleMembersIT {
     @Test
     void changesMembership() throws Exception {
         var servers = members.three();
-        var leader = TestMembers.leader(servers);
+        var leader = TestCluster.leader(servers);
         var page = open(leader, "members");
         page.awaitCount("tbody tr", 3);
         var next = leader.state().member().value() == 3 ? 2 : 3;
         page.press("Make leader " + next);
         page.press("Make leader");
-        TestMembers.await(() -> leaderOf(servers) == next);
+        TestCluster.await(() -> leaderOf(servers) == next);
 
         page.press("Remove " + leader.state().member());
         page.awaitText("Its id can never be reused.");
         page.press("Remove");
-        TestMembers.await(() -> servers.get(next - 1).state().membership().members().size() == 2);
+        TestCluster.await(() -> servers.get(next - 1).state().membership().members().size() == 2);
         page.awaitText("was removed from its cluster.");
         page.awaitText("Continue at " + servers.get(next - 1).clientAddress());
     }
@@ -118,13 +118,13 @@ class ConsoleMembersIT {
         page.press("Cancel");
 
         var third = start(addLearner(page, addresses.get(2)));
-        TestMembers.await(() -> third.state().appliedIndex() == first.state().lastEntry().index());
+        TestCluster.await(() -> third.state().appliedIndex() == first.state().lastEntry().index());
         page.press("Promote 3");
         // The leader rejects this until it knows that the member has caught up.
         page.press("Promote");
         page.await("(named('Promote')?.click(), !document.querySelector('dialog'))");
 
-        TestMembers.await(() -> third.state().membership().isVoter(third.state().member()));
+        TestCluster.await(() -> third.state().membership().isVoter(third.state().member()));
         assertThat(page.errors()).isEmpty();
     }
 
@@ -141,7 +141,7 @@ class ConsoleMembersIT {
     }
 
     private Server start(String command) throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.directory()));
+        var settings = new HashMap<>(TestCluster.settings(members.directory()));
         settings.remove("cluster.bootstrap");
         var options =
                 command.replace("--name ", "--set node.name=")

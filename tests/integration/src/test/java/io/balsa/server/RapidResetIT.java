@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.balsa.server.net.Http2Frames;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -23,7 +24,7 @@ class RapidResetIT {
     private static final int GOAWAY = 7;
     private static final int CANCEL = 8;
 
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final TestCluster members = new TestCluster();
 
     @Test
     void closesTheConnectionOfAClientThatResetsAllItsStreams() throws Exception {
@@ -57,10 +58,10 @@ class RapidResetIT {
     /// As the Go client's `KeepAliveOnce` does.
     @Test
     void aClientMayResetAnyNumberOfStreamsThatHaveGotAResponse() throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.directory()));
+        var settings = new HashMap<>(TestCluster.settings(members.directory()));
         settings.put("internal.calls_per_connection_max", "10");
         var server = members.start(settings);
-        TestMembers.awaitLeader(server);
+        TestCluster.awaitLeader(server);
         try (var socket =
                 new Socket(server.clientAddress().host(), server.clientAddress().port())) {
             socket.setSoTimeout(60_000);

@@ -6,7 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 
 import io.balsa.server.TestHttpClient;
-import io.balsa.server.TestMembers;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -23,7 +23,7 @@ class ConsoleAuditIT {
 
     @RegisterExtension static final Browser BROWSER = new Browser();
 
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final TestCluster members = new TestCluster();
 
     @RegisterExtension final TestHttpClient http = new TestHttpClient();
 
@@ -36,7 +36,7 @@ class ConsoleAuditIT {
             var key = Base64.getEncoder().encodeToString(KEY.getBytes(StandardCharsets.UTF_8));
             http.postJson(server, "/v3/kv/put", "{'key':'%s'}".formatted(key));
 
-            var page = BROWSER.open(TestMembers.uri(server, "/console/#/audit"));
+            var page = BROWSER.open(TestCluster.uri(server, "/console/#/audit"));
             page.awaitText("put \"" + KEY);
             page.awaitText("anonymous");
             page.fill("Filter", "no such line");

@@ -9,7 +9,7 @@ import com.google.protobuf.ByteString;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.server.TestHttpClient;
-import io.balsa.server.TestMembers;
+import io.balsa.testkit.TestCluster;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.LeaseGrantRequest;
 import io.balsa.wire.etcd.LeaseGrpc;
@@ -53,7 +53,7 @@ class ConsoleIT {
     @RegisterExtension final TestHttpClient http = new TestHttpClient();
 
     private static BrowserPage open(String view) throws Exception {
-        return BROWSER.open(TestMembers.uri(MEMBER.server(), "/console/#/" + view));
+        return BROWSER.open(TestCluster.uri(MEMBER.server(), "/console/#/" + view));
     }
 
     /// Calls etcd's API.
@@ -114,7 +114,7 @@ class ConsoleIT {
     void drawsChartsWithFewBytesAndNoOtherMachine() throws Exception {
         var page = BROWSER.open(URI.create("about:blank"));
         page.clearCache();
-        page.go(TestMembers.uri(MEMBER.server(), "/console/#/charts"));
+        page.go(TestCluster.uri(MEMBER.server(), "/console/#/charts"));
         page.awaitText("p99 fsync latency");
         page.await(
                 """
@@ -156,7 +156,7 @@ class ConsoleIT {
         page.downloadTo(directory);
         page.press("Download a backup");
         page.awaitText("Downloaded");
-        TestMembers.await(
+        TestCluster.await(
                 () -> directory.toFile().list((_, name) -> name.endsWith(".db")).length > 0);
 
         byte[] content;
@@ -322,7 +322,7 @@ class ConsoleIT {
         page.awaitText("Export");
         page.downloadTo(directory);
         page.press("Export");
-        TestMembers.await(
+        TestCluster.await(
                 () -> directory.toFile().list((_, name) -> name.endsWith(".jsonl")).length > 0);
         page.awaitText("Skipped keys with a lease: 1.");
         var file = directory.toFile().listFiles()[0].toPath();
@@ -347,7 +347,7 @@ class ConsoleIT {
 
     @Test
     void resumesAWatchAfterA503WithoutMissingAChange() throws Exception {
-        try (var proxy = new ReverseProxy(TestMembers.uri(MEMBER.server(), "/"))) {
+        try (var proxy = new ReverseProxy(TestCluster.uri(MEMBER.server(), "/"))) {
             var page = BROWSER.open(proxy.uri("/console/#/watch?in=resumed/"));
             page.awaitText("Changes appear here");
             proxy.interrupt();

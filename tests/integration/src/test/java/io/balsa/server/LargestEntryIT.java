@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.testkit.TestCluster;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
 
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class LargestEntryIT {
     private static final int MIB = 1 << 20;
 
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final TestCluster members = new TestCluster();
 
     @Test
     void membersReplicateWhatOnlyAnotherAdmits() throws Exception {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.testkit.network.FreePorts;
-import io.balsa.server.TestMembers;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.service.lifecycle.Supervisor.PeerNetwork;
 import io.balsa.server.service.membership.Address;
+import io.balsa.testkit.TestCluster;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinResponse;
 
@@ -24,13 +24,13 @@ import java.util.Map;
 class LoneBootstrapIT {
     private static final String NEWCOMER = "127.0.0.1:1";
 
-    @RegisterExtension private final TestMembers members = new TestMembers();
+    @RegisterExtension private final TestCluster members = new TestCluster();
 
     private final Map<String, String> settings = new HashMap<>();
 
     @BeforeEach
     void configure() throws Exception {
-        settings.putAll(TestMembers.settings(members.directory()));
+        settings.putAll(TestCluster.settings(members.directory()));
         settings.put("node.name", "a");
         settings.put("node.listen_addr", "127.0.0.1:" + FreePorts.choose(1).getFirst());
     }

@@ -13,6 +13,7 @@ import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.server.startup.StartException;
+import io.balsa.testkit.TestCluster;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KeyValue;
 import io.balsa.wire.etcd.PutRequest;
@@ -41,7 +42,7 @@ class CorruptDataIT {
     /// In a revision file. Unlike a damaged value, it hides all later records.
     private static final int FIRST_METADATA = 10;
 
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final TestCluster members = new TestCluster();
 
     /// @param kind the directory of the file
     /// @param suffix the suffix of its name, or `missing` to delete the directory
@@ -58,10 +59,10 @@ class CorruptDataIT {
         settings.forEach(CorruptDataIT::takeSnapshotsOften);
         settings.forEach(member -> member.put("storage.log", log));
         var servers = members.startAll(settings);
-        var leader = TestMembers.leader(servers);
+        var leader = TestCluster.leader(servers);
         put(leader, "before");
         var corrupt = servers.indexOf(leader) == 0 ? 1 : 0;
-        TestMembers.await(() ->
+        TestCluster.await(() ->
                 servers.get(corrupt).state().appliedIndex() > KEYS
                         && hasSnapshot(settings, corrupt));
         servers.get(corrupt).close();
@@ -78,8 +79,8 @@ class CorruptDataIT {
 
         var repaired = members.start(settings.get(corrupt));
 
-        TestMembers.await(() -> repaired.state().logTrust() == LogTrust.PROVEN);
-        TestMembers.await(() -> repaired.state().appliedIndex() >= leader.state().commitIndex());
+        TestCluster.await(() -> repaired.state().logTrust() == LogTrust.PROVEN);
+        TestCluster.await(() -> repaired.state().appliedIndex() >= leader.state().commitIndex());
         assertThat(keysAt(repaired)).hasSize(2 * KEYS).isEqualTo(keysAt(leader));
     }
 
@@ -91,11 +92,11 @@ class CorruptDataIT {
         settings.forEach(CorruptDataIT::takeSnapshotsOften);
         settings.forEach(member -> member.put("storage.log", "rocksdb"));
         var servers = members.startAll(settings);
-        var leader = TestMembers.leader(servers);
+        var leader = TestCluster.leader(servers);
         put(leader, "key");
         var last = leader.state().lastEntry().index();
         for (var server : servers) {
-            TestMembers.await(() ->
+            TestCluster.await(() ->
                     server.state().appliedIndex() >= last
                             && server.state().log().snapshot().index() > 0);
         }
@@ -111,7 +112,7 @@ class CorruptDataIT {
         // The last one starts first. A damaged member waits in its start.
         settings.add(settings.remove(servers.indexOf(leader)));
         for (var server : members.startAll(settings)) {
-            TestMembers.await(() -> server.state().appliedIndex() >= last);
+            TestCluster.await(() -> server.state().appliedIndex() >= last);
             assertThat(keysAt(server)).hasSize(KEYS);
         }
     }
@@ -191,9 +192,9 @@ class CorruptDataIT {
 
     @Test
     void aMemberWithoutOthersDoesNotStart() throws Exception {
-        var settings = TestMembers.settings(members.directory());
+        var settings = TestCluster.settings(members.directory());
         var server = members.start(settings);
-        TestMembers.awaitLeader(server);
+        TestCluster.awaitLeader(server);
         put(server, "a");
         server.close();
         flipAByte(Path.of(settings.get("node.data_dir"), "log"), ".log", 300_000);
@@ -206,19 +207,19 @@ class CorruptDataIT {
 
     @Test
     void aMemberWithoutOthersServesTheValuesBehindADamagedRecord() throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.directory()));
+        var settings = new HashMap<>(TestCluster.settings(members.directory()));
         takeSnapshotsOften(settings);
         var server = members.start(settings);
-        TestMembers.awaitLeader(server);
+        TestCluster.awaitLeader(server);
         put(server, "a");
-        TestMembers.await(() -> hasSnapshot(List.of(settings), 0));
+        TestCluster.await(() -> hasSnapshot(List.of(settings), 0));
         server.close();
         var revisions = Path.of(settings.get("node.data_dir"), "revisions");
         flipAByte(revisions, ".tail", FIRST_METADATA);
 
         var restarted = members.start(settings);
 
-        TestMembers.awaitLeader(restarted);
+        TestCluster.awaitLeader(restarted);
         put(restarted, "b");
         var behind = allKeys().toBuilder().setKey(ByteString.copyFromUtf8("a1")).build();
         assertThat(KVGrpc.newBlockingStub(members.channel(restarted)).range(behind).getKvsList())

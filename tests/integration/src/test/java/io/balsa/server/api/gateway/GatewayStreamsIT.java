@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.server.Server;
 import io.balsa.server.TestHttpClient;
-import io.balsa.server.TestMembers;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class GatewayStreamsIT {
     private static final String ALL = "{'create_request':{'key':'AA==','range_end':'AA=='}}";
 
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final TestCluster members = new TestCluster();
     @RegisterExtension final TestHttpClient http = new TestHttpClient();
 
     @Test
@@ -40,11 +40,11 @@ class GatewayStreamsIT {
         try (var watch = new ChunkedReader(server, "/v3/watch", ALL)) {
             watch.head();
             watch.chunk();
-            TestMembers.await(() -> metric(server, "watch_watchers") == 1);
+            TestCluster.await(() -> metric(server, "watch_watchers") == 1);
             watch.send("/v3/kv/range", "{'key':'YQ=='}");
         }
 
-        TestMembers.await(() -> metric(server, "watch_watchers") == 0);
+        TestCluster.await(() -> metric(server, "watch_watchers") == 0);
     }
 
     @Test

@@ -9,6 +9,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.JsonFormat;
 
+import io.balsa.testkit.TestCluster;
 import io.balsa.wire.etcd.DeleteRangeRequest;
 import io.balsa.wire.etcd.Event;
 import io.balsa.wire.etcd.KVGrpc;
@@ -49,7 +50,7 @@ class LargeResponsesIT {
     private static final CallOptions ANY_SIZE =
             CallOptions.DEFAULT.withMaxInboundMessageSize(Integer.MAX_VALUE);
 
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final TestCluster members = new TestCluster();
 
     @Test
     void aRangeAndADeletionReachGrpcHttpAndWatchClients() throws Exception {
@@ -83,14 +84,14 @@ class LargeResponsesIT {
     /// The short timeout also applies to pings, so a stalled machine may need several attempts.
     @Test
     void aClientThatStopsReadingGetsAStatusInTheMiddleOfTheMessage() throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.directory()));
+        var settings = new HashMap<>(TestCluster.settings(members.directory()));
         try (var first = members.start(settings)) {
             fill(members.channel(first));
         }
         settings.put("internal.response_timeout_ms", "200");
         var channel = members.channel(members.start(settings));
 
-        TestMembers.await(() -> {
+        TestCluster.await(() -> {
             var status = rangeWithAPause(channel).join();
             return status.getCode() == Status.Code.UNAVAILABLE
                     && requireNonNull(status.getDescription())
@@ -138,7 +139,7 @@ class LargeResponsesIT {
 
     private static RangeResponse rangeOverHttp(Server server) throws Exception {
         var request =
-                HttpRequest.newBuilder(TestMembers.uri(server, "/v3/kv/range"))
+                HttpRequest.newBuilder(TestCluster.uri(server, "/v3/kv/range"))
                         .POST(BodyPublishers.ofString(JsonFormat.printer().print(ALL)));
         try (var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
             var response = http.send(request.build(), BodyHandlers.ofString());

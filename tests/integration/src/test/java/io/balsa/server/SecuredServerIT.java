@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.testkit.TestCluster;
 import io.balsa.tls.Credentials;
 import io.balsa.tls.TlsFiles;
 import io.balsa.tls.netty.NettyTls;
@@ -46,7 +47,7 @@ import java.util.Map;
 class SecuredServerIT {
     private static final String TOKEN = "0123456789abcdef0123456789abcdef";
 
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final TestCluster members = new TestCluster();
 
     @TempDir private Path directory = Path.of("");
 
@@ -101,7 +102,7 @@ class SecuredServerIT {
         var server = members.alone(tls);
         var admin = admin(server, anonymous);
 
-        TestMembers.await(() -> admin.status(StatusRequest.getDefaultInstance()).getReady());
+        TestCluster.await(() -> admin.status(StatusRequest.getDefaultInstance()).getReady());
         assertThatThrownBy(() -> admin.snapshot(SnapshotRequest.getDefaultInstance()))
                 .isInstanceOfSatisfying(
                         StatusRuntimeException.class,

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.server.startup.StartException;
+import io.balsa.testkit.TestCluster;
 import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.StatusRequest;
 
@@ -23,7 +24,7 @@ import java.nio.file.Files;
 import java.util.Map;
 
 class ListenersIT {
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final TestCluster members = new TestCluster();
 
     @Test
     void eachListenerServesOnlyItsPurpose() throws Exception {

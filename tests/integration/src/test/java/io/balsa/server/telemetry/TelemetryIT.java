@@ -11,7 +11,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
 import io.balsa.server.TestHttpClient;
-import io.balsa.server.TestMembers;
+import io.balsa.testkit.TestCluster;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
 
@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 
 /// The metrics and traces that come from real ports, or leave through them.
 class TelemetryIT {
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final TestCluster members = new TestCluster();
     @RegisterExtension final TestHttpClient http = new TestHttpClient();
 
     @Test
@@ -59,7 +59,7 @@ class TelemetryIT {
         var server = members.three().getFirst();
         var name = "etcd_network_peer_round_trip_time_seconds";
 
-        TestMembers.await(() -> value(server, name + "_count", "To=\"2\"") > 0);
+        TestCluster.await(() -> value(server, name + "_count", "To=\"2\"") > 0);
 
         assertThat(value(server, name + "_sum", "To=\"2\"")).isPositive();
         assertThat(value(server, "etcd_network_active_peers", "Remote=\"2\"")).isEqualTo(1);
@@ -105,7 +105,7 @@ class TelemetryIT {
             http.send(server, "POST", "/kv/color", "blue");
             server.close();
 
-            TestMembers.await(() -> !bodies.isEmpty());
+            TestCluster.await(() -> !bodies.isEmpty());
             assertThat(String.join("", bodies))
                     .contains("received", "proposed", "appended", "committed", "applied")
                     .contains("responded", "service.instance.id");

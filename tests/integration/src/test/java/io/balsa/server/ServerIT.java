@@ -14,6 +14,7 @@ import io.balsa.server.service.debug.DebugRequests.Diagnostics;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.startup.OpenPorts;
 import io.balsa.server.startup.StartException;
+import io.balsa.testkit.TestCluster;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.WatchCreateRequest;
@@ -36,7 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 class ServerIT {
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final TestCluster members = new TestCluster();
 
     @Test
     void leadsASingleMemberClusterAndReportsItsPorts() throws Exception {
@@ -50,14 +51,14 @@ class ServerIT {
     @Test
     void releasesItsPortsAndDirectoryOnClose() throws Exception {
         var directory = members.directory();
-        var server = members.start(TestMembers.settings(directory));
+        var server = members.start(TestCluster.settings(directory));
         server.close();
 
         assertThat(server.termination()).succeedsWithin(60, TimeUnit.SECONDS);
         assertThatThrownBy(() -> connect(server.clientAddress())).isInstanceOf(IOException.class);
         assertThatThrownBy(() -> connect(server.peerAddress())).isInstanceOf(IOException.class);
-        var again = members.start(TestMembers.settings(directory));
-        TestMembers.awaitLeader(again);
+        var again = members.start(TestCluster.settings(directory));
+        TestCluster.awaitLeader(again);
         assertThat(again.state().term()).isGreaterThan(1);
     }
 
@@ -66,7 +67,7 @@ class ServerIT {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var address = "127.0.0.1:" + taken.getLocalPort();
             for (var key : new String[] {"node.listen_addr", "http.listen_addr"}) {
-                var settings = new HashMap<>(TestMembers.settings(members.directory()));
+                var settings = new HashMap<>(TestCluster.settings(members.directory()));
                 settings.put(key, address);
 
                 assertThatThrownBy(() -> members.start(settings))
@@ -83,18 +84,18 @@ class ServerIT {
     void leavesNothingBehindWhenItCannotStart() throws Exception {
         var directory = members.directory();
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            var settings = new HashMap<>(TestMembers.settings(directory));
+            var settings = new HashMap<>(TestCluster.settings(directory));
             settings.put("http.listen_addr", "127.0.0.1:" + taken.getLocalPort());
             assertThatThrownBy(() -> members.start(settings)).isInstanceOf(StartException.class);
         }
 
-        TestMembers.awaitLeader(members.start(TestMembers.settings(directory)));
+        TestCluster.awaitLeader(members.start(TestCluster.settings(directory)));
     }
 
     /// The exit code after a signal depends on it.
     @Test
     void reportsAFailedStartBeforeItClosesItsParts() throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.directory()));
+        var settings = new HashMap<>(TestCluster.settings(members.directory()));
         settings.put("http.listen_addr", "192.0.2.1:0");
         var config = ConfigReader.withoutFile(settings);
         var failure = new CompletableFuture<Throwable>();
@@ -109,7 +110,7 @@ class ServerIT {
     void reportsANonLocalListenAddress() throws Exception {
         for (var nowhere : new String[] {"192.0.2.1:0", "no-such-host.invalid:0"}) {
             for (var key : new String[] {"node.listen_addr", "http.listen_addr"}) {
-                var settings = new HashMap<>(TestMembers.settings(members.directory()));
+                var settings = new HashMap<>(TestCluster.settings(members.directory()));
                 settings.put(key, nowhere);
 
                 assertThatThrownBy(() -> members.start(settings))
@@ -123,7 +124,7 @@ class ServerIT {
     @Test
     void rejectsTheDirectoryOfAnotherMemberOrCluster() throws Exception {
         var directory = members.directory();
-        members.start(TestMembers.settings(directory)).close();
+        members.start(TestCluster.settings(directory)).close();
 
         rejects(directory.toString(), Map.of("node.node_id", "2"), "belongs to");
         rejects(directory.toString(), Map.of("cluster.name", "other"), "belongs to cluster");
@@ -132,7 +133,7 @@ class ServerIT {
     @Test
     void rejectsADirectoryThatIsInUse() throws Exception {
         var directory = members.directory();
-        members.start(TestMembers.settings(directory));
+        members.start(TestCluster.settings(directory));
 
         rejects(directory.toString(), Map.of(), "is in use");
     }
@@ -140,7 +141,7 @@ class ServerIT {
     @Test
     void rejectsADirectoryOfAnotherFormat() throws Exception {
         var directory = members.directory();
-        members.start(TestMembers.settings(directory)).close();
+        members.start(TestCluster.settings(directory)).close();
         var format = directory.resolve("FORMAT");
         Files.writeString(format, Files.readString(format).replace("version = 1", "version = 9"));
 
@@ -161,7 +162,7 @@ class ServerIT {
         var file = Files.createFile(members.directory().resolve("file"));
         try (var peers = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var clients = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            var settings = new HashMap<>(TestMembers.settings(file));
+            var settings = new HashMap<>(TestCluster.settings(file));
             settings.put("node.listen_addr", "127.0.0.1:" + peers.getLocalPort());
             settings.put("http.listen_addr", "127.0.0.1:" + clients.getLocalPort());
 
@@ -185,23 +186,23 @@ class ServerIT {
 
     @Test
     void restartsAfterItsPeerListHasChanged() throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.directory()));
+        var settings = new HashMap<>(TestCluster.settings(members.directory()));
         var port = "127.0.0.1:" + FreePorts.one();
         settings.put("node.listen_addr", port);
         var first = members.start(settings);
-        TestMembers.awaitLeader(first);
+        TestCluster.awaitLeader(first);
         first.close();
 
         settings.put("cluster.peers", "2=127.0.0.1:1,3=127.0.0.1:2");
         var again = members.start(settings);
 
-        TestMembers.awaitLeader(again);
+        TestCluster.awaitLeader(again);
         assertThat(again.state().membership().members()).containsExactly(MemberId.of(1));
     }
 
     @Test
     void transfersLeadershipOnShutdown() throws Exception {
-        var servers = members.threeWithSlowStepDown();
+        var servers = members.three(Map.of("raft.election_timeout_ms", "5000"));
         var leader =
                 servers.stream()
                         .filter(server -> server.state().role() instanceof Role.Leader)
@@ -211,7 +212,7 @@ class ServerIT {
         leader.close();
 
         var others = servers.stream().filter(server -> server != leader).toList();
-        TestMembers.await(() -> others.stream().anyMatch(ServerIT::leads));
+        TestCluster.await(() -> others.stream().anyMatch(ServerIT::leads));
         assertThat(others).allMatch(server -> server.state().term() <= term + 1);
     }
 
@@ -240,7 +241,7 @@ class ServerIT {
         try (var files = Files.list(directory.resolve("log"))) {
             assertThat(files.filter(file -> file.toFile().length() == segmentBytes)).hasSize(1);
         }
-        TestMembers.await(() -> backups.toFile().list().length > 0);
+        TestCluster.await(() -> backups.toFile().list().length > 0);
     }
 
     /// Clients must get etcd's error before the port closes their connection.
@@ -298,7 +299,7 @@ class ServerIT {
     }
 
     private void rejects(String directory, Map<String, String> more, String why) throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.directory()));
+        var settings = new HashMap<>(TestCluster.settings(members.directory()));
         settings.put("node.data_dir", directory);
         settings.putAll(more);
 

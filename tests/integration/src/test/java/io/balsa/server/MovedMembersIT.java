@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static java.util.stream.Collectors.joining;
 
 import io.balsa.raft.testkit.network.FreePorts;
+import io.balsa.testkit.TestCluster;
 import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.MemberListRequest;
 import io.balsa.wire.v1.AdminServiceGrpc;
@@ -25,7 +26,7 @@ import java.util.function.Consumer;
 
 /// Checks that members find each other at new addresses, which the simulated network ignores.
 class MovedMembersIT {
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final TestCluster members = new TestCluster();
 
     @Test
     void aVoterIsReachedAtItsNewAddressAfterAMove() throws Exception {
@@ -37,8 +38,8 @@ class MovedMembersIT {
         var move = MoveRequest.newBuilder().addMembers(address(3, moved)).build();
         retryOnLeader(servers.subList(0, 2), leader -> leader.move(move));
 
-        TestMembers.await(() -> moved.state().leader() != null);
-        TestMembers.await(() ->
+        TestCluster.await(() -> moved.state().leader() != null);
+        TestCluster.await(() ->
                 moved.state()
                         .membership()
                         .addresses()
@@ -65,7 +66,7 @@ class MovedMembersIT {
         retryOnLeader(servers, leader -> leader.move(correction.build()));
 
         for (var server : servers) {
-            TestMembers.await(() ->
+            TestCluster.await(() ->
                     server.state()
                             .membership()
                             .addresses()
@@ -84,7 +85,7 @@ class MovedMembersIT {
 
         for (var server : members.startAll(settings)) {
             var cluster = ClusterGrpc.newBlockingStub(members.channel(server));
-            TestMembers.await(() ->
+            TestCluster.await(() ->
                     cluster
                             .memberList(MemberListRequest.getDefaultInstance())
                             .getMembersList()
@@ -116,9 +117,9 @@ class MovedMembersIT {
 
     /// Calls the leader, and retries if leadership changes, which happens on a busy machine.
     private void retryOnLeader(List<Server> servers, Consumer<AdminServiceBlockingStub> change) {
-        TestMembers.await(() -> {
+        TestCluster.await(() -> {
             try {
-                change.accept(admin(TestMembers.leader(servers)));
+                change.accept(admin(TestCluster.leader(servers)));
                 return true;
             } catch (StatusRuntimeException failure) {
                 if (failure.getStatus().getCode() != Status.Code.UNAVAILABLE) {

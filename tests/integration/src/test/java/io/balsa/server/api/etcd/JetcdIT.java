@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.server.Server;
-import io.balsa.server.TestMembers;
+import io.balsa.testkit.TestCluster;
 import io.etcd.jetcd.Auth;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
@@ -38,7 +38,7 @@ import java.util.concurrent.TimeUnit;
 /// Calls each etcd service with jetcd over real sockets, as a check by a client that was not
 /// written for Balsa. The details of the services are tested in virtual time, in tests/simulation.
 class JetcdIT {
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final TestCluster members = new TestCluster();
 
     @Test
     void servesJetcd() throws Exception {
@@ -125,7 +125,7 @@ class JetcdIT {
     @Test
     void jetcdMaintainsMembers() throws Exception {
         var servers = members.three();
-        var leader = TestMembers.leader(servers);
+        var leader = TestCluster.leader(servers);
         var next = leader == servers.getFirst() ? 2 : 1;
         var address = "http://" + leader.clientAddress();
         try (var client = Client.builder().endpoints(address).build()) {
@@ -140,7 +140,7 @@ class JetcdIT {
 
             var _ = get(maintenance.moveLeader(next));
 
-            TestMembers.await(() -> TestMembers.leader(servers).state().member().value() == next);
+            TestCluster.await(() -> TestCluster.leader(servers).state().member().value() == next);
             assertThatThrownBy(() -> get(maintenance.moveLeader(next)))
                     .hasMessageContaining("not leader");
         }
@@ -174,7 +174,7 @@ class JetcdIT {
 
             assertThat(added.getPeerURIs()).isEqualTo(peerUrls);
             assertThat(get(cluster.listMember()).getMembers().getFirst().getClientURIs())
-                    .containsExactly(TestMembers.uri(server, ""));
+                    .containsExactly(TestCluster.uri(server, ""));
             assertThat(get(cluster.removeMember(added.getId())).getMembers()).hasSize(1);
         }
     }

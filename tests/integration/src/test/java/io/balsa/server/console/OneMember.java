@@ -3,7 +3,7 @@ package io.balsa.server.console;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.server.Server;
-import io.balsa.server.TestMembers;
+import io.balsa.testkit.TestCluster;
 import io.grpc.ManagedChannel;
 
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ import java.util.Map;
 /// One member for all tests of a class, because starting is slow. Each test therefore uses its own
 /// keys.
 final class OneMember implements BeforeAllCallback, AfterAllCallback {
-    private final TestMembers members = new TestMembers();
+    private final TestCluster members = new TestCluster();
     private final Map<String, String> settings;
     private @Nullable Server server;
 

@@ -3,8 +3,8 @@ package io.balsa.server.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.server.TestMembers;
 import io.balsa.server.process.ReloadingAdminToken.TokenFile;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,7 +65,7 @@ class ReloadingAdminTokenIT {
         try (var token = ReloadingAdminToken.open(new TokenFile(file), Duration.ofMillis(5))) {
             Files.writeString(file, SECOND);
 
-            TestMembers.await(() -> token.matches(SECOND));
+            TestCluster.await(() -> token.matches(SECOND));
         }
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.network.FreePorts;
+import io.balsa.testkit.TestCluster;
 import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.MemberRemoveRequest;
 
@@ -21,10 +22,10 @@ import java.util.concurrent.FutureTask;
 
 /// Members get their ids over real peer ports.
 class JoinIT {
-    @RegisterExtension private final TestMembers members = new TestMembers();
+    @RegisterExtension private final TestCluster members = new TestCluster();
 
     private Server start(String address, Map<String, String> more) throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.directory()));
+        var settings = new HashMap<>(TestCluster.settings(members.directory()));
         settings.remove("cluster.bootstrap");
         settings.put("node.listen_addr", address);
         settings.putAll(more);
@@ -38,7 +39,7 @@ class JoinIT {
         var first = members.alone(Map.of("node.data_dir", initial, "node.listen_addr", at.get(0)));
 
         var named = start(at.get(1), Map.of("node.name", "b", "cluster.join_addrs", at.get(0)));
-        TestMembers.await(() -> first.state().committed().membership().voters().size() == 2);
+        TestCluster.await(() -> first.state().committed().membership().voters().size() == 2);
         var explicit = members.directory().toString();
         start(
                 at.get(2),
@@ -84,7 +85,7 @@ class JoinIT {
         second.close();
         var rejoined = start(at.get(1), b);
 
-        TestMembers.await(() -> rejoined.state().membership().isVoter(MemberId.of(3)));
+        TestCluster.await(() -> rejoined.state().membership().isVoter(MemberId.of(3)));
         assertThat(rejoined.state().membership().voters())
                 .containsExactly(MemberId.of(1), MemberId.of(3));
     }
@@ -109,7 +110,7 @@ class JoinIT {
             start(at.get(2), Map.of("node.name", "c", "cluster.join_addrs", at.get(0)))
                     .ready()
                     .get();
-            TestMembers.await(() -> grown.state().committed().membership().voters().size() == 3);
+            TestCluster.await(() -> grown.state().committed().membership().voters().size() == 3);
         }
 
         a.put("node.data_dir", copy.toString());

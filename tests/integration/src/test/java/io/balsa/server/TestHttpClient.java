@@ -3,6 +3,8 @@ package io.balsa.server;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 
+import io.balsa.testkit.TestCluster;
+
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -44,7 +46,7 @@ public final class TestHttpClient implements AfterEachCallback {
             Server server, String method, String target, String body, String... headers)
             throws Exception {
         var request =
-                HttpRequest.newBuilder(TestMembers.uri(server, target))
+                HttpRequest.newBuilder(TestCluster.uri(server, target))
                         .method(method, BodyPublishers.ofString(body))
                         .timeout(Duration.ofSeconds(60));
         if (headers.length > 0) {

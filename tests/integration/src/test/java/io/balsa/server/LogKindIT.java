@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 
 import io.balsa.raft.model.LogTrust;
+import io.balsa.testkit.TestCluster;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
@@ -23,7 +24,7 @@ import java.util.Map;
 class LogKindIT {
     private static final String KIND = "storage.log";
 
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final TestCluster members = new TestCluster();
 
     @Test
     void supportsARollingMigration() throws Exception {
@@ -36,34 +37,34 @@ class LogKindIT {
             settings.get(i).put(KIND, "rocksdb");
             var changed = members.start(settings.get(i));
             servers.add(i, changed);
-            var leader = TestMembers.leader(servers);
-            TestMembers.await(() ->
+            var leader = TestCluster.leader(servers);
+            TestCluster.await(() ->
                     changed.state().logTrust() == LogTrust.PROVEN
                             && changed.state().appliedIndex() >= leader.state().commitIndex());
             assertThat(directories(settings.get(i))).contains("log-rocksdb");
         }
         put(servers, "after");
-        assertThat(count(TestMembers.leader(servers))).isEqualTo(5);
+        assertThat(count(TestCluster.leader(servers))).isEqualTo(5);
     }
 
     @Test
     void migratesBackWithAllEntries() throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.directory()));
+        var settings = new HashMap<>(TestCluster.settings(members.directory()));
         settings.put(KIND, "rocksdb");
         var first = members.start(settings);
-        TestMembers.awaitLeader(first);
+        TestCluster.awaitLeader(first);
         put(List.of(first), "a");
         first.close();
 
         settings.put(KIND, "segmented");
         var second = members.start(settings);
-        TestMembers.awaitLeader(second);
+        TestCluster.awaitLeader(second);
         assertThat(count(second)).isEqualTo(1);
         assertThat(directories(settings)).contains("log").doesNotContain("log-rocksdb");
     }
 
     private void put(List<Server> servers, String key) {
-        var leader = TestMembers.leader(servers);
+        var leader = TestCluster.leader(servers);
         var keys = KVGrpc.newBlockingStub(members.channel(leader));
         keys.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build());
     }
