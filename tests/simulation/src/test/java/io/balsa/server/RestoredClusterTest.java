@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.model.MemberId;
+import io.balsa.server.service.backup.restore.RestoredStore;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 import io.balsa.server.service.time.TimeMarker.RevisionBump;
-import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
@@ -72,10 +72,10 @@ class RestoredClusterTest {
         for (var voter = 1; voter <= 3; voter++) {
             voters.put(MemberId.of(voter), SimulatedCluster.peerAddress(voter));
         }
-        var options = RestoredDirectory.Options.DEFAULT;
+        var options = RestoredStore.Options.DEFAULT;
         var member = members.add(VirtualMembers.settings(id, 3, Map.of()));
         member.restore(
-                new RestoredDirectory(new KvStore().content(), options, Progress.IGNORED), voters);
+                new RestoredStore(new KvStore().content(), options, Progress.IGNORED), voters);
         member.start();
         return member;
     }

@@ -11,14 +11,14 @@ import io.balsa.server.config.ServerConfig;
 import io.balsa.server.process.BackupStores;
 import io.balsa.server.service.backup.ContinuousBackup.BackupLocation;
 import io.balsa.server.service.backup.archive.BackupReader.RestoreTarget;
+import io.balsa.server.service.backup.restore.RestoredStore.InitialMember;
+import io.balsa.server.service.backup.restore.RestoredStore.Options;
+import io.balsa.server.service.backup.restore.RestoredStore.Summary;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 import io.balsa.server.service.lifecycle.Intent;
 import io.balsa.server.service.time.TimeMarker.RevisionBump;
-import io.balsa.server.startup.RestoredDirectory.InitialMember;
-import io.balsa.server.startup.RestoredDirectory.Options;
-import io.balsa.server.startup.RestoredDirectory.Summary;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

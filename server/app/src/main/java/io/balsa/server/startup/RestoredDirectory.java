@@ -4,106 +4,44 @@ import static io.balsa.kv.store.command.Command.BumpRevision.REVISION_MAX;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.KvStore.StoreContent;
-import io.balsa.kv.store.auth.AuthState;
-import io.balsa.kv.store.auth.User;
-import io.balsa.kv.store.codec.CommandFormat;
-import io.balsa.kv.store.command.Command;
-import io.balsa.kv.store.lease.Lease;
-import io.balsa.kv.store.model.KeyRange;
-import io.balsa.kv.store.model.KeyValue;
-import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.disk.DataDirectory;
-import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
-import io.balsa.raft.model.Ballot;
-import io.balsa.raft.model.EntryId;
-import io.balsa.raft.model.MemberId;
-import io.balsa.raft.model.Membership;
-import io.balsa.raft.model.MembershipEntry;
-import io.balsa.raft.spi.LogStore;
-import io.balsa.raft.spi.LogWrite;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.Settings;
-import io.balsa.server.service.auth.Passwords;
+import io.balsa.server.service.backup.restore.RestoredStore;
+import io.balsa.server.service.backup.restore.RestoredStore.InitialMember;
+import io.balsa.server.service.backup.restore.RestoredStore.Options;
+import io.balsa.server.service.backup.restore.RestoredStore.Summary;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
-import io.balsa.server.service.lifecycle.RecoveryFiles;
-import io.balsa.server.service.time.TimeMarker.RevisionBump;
 import io.balsa.server.startup.directory.LogLocation.Subdirectories;
-
-import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
-import java.util.SortedMap;
-import java.util.function.Consumer;
-import java.util.regex.Pattern;
 
-/// Fills the data directory of a member of a new cluster with the content of a store, as if the
-/// first log entry had created it. Members that are filled with the same content start alike.
+/// Creates the data directory of a member of a new cluster, with a [RestoredStore].
 public final class RestoredDirectory {
-    private static final EntryId FIRST = new EntryId(1, 1);
 
-    /// With a higher cost, bcrypt takes many seconds for each login.
-    private static final Pattern COSTLY_BCRYPT = Pattern.compile("\\$2.\\$(1[89]|[2-9]\\d)\\$.*");
-
-    private static final int KEYS_NAMED_MAX = 20;
-
-    private final StoreContent content;
-    private final Options options;
-    private final Progress progress;
+    private final RestoredStore restored;
 
     /// @throws StartException if an option is out of range
     public RestoredDirectory(StoreContent content, Options options, Progress progress)
             throws StartException {
-        var start = options.startRevision;
+        var start = options.startRevision();
         if (start != null) {
             checkContinues(start, content.revision());
         }
-        if (options.leaseGrace.compareTo(Duration.ofSeconds(SnapshotFile.TTL_SECONDS_MAX)) > 0) {
+        if (options.leaseGrace().compareTo(Duration.ofSeconds(SnapshotFile.TTL_SECONDS_MAX)) > 0) {
             throw new StartException(
                     "--lease-grace must be at most %ds".formatted(SnapshotFile.TTL_SECONDS_MAX),
                     null);
         }
-        this.content = content;
-        this.options = options;
-        this.progress = progress;
+        restored = new RestoredStore(content, options, progress);
     }
-
-    /// How to restore.
-    ///
-    /// @param keepsRevisions whether the revisions and the history stay, which is safe only if no
-    ///   client has seen a write that the content lacks
-    /// @param startRevision where they continue otherwise; null for the first leader's
-    ///   [RevisionBump]
-    /// @param leaseGrace the minimum remaining TTL of restored leases
-    /// @param acceptsPartial whether content that is incomplete or has flaws will do
-    public record Options(
-            boolean keepsRevisions,
-            @Nullable Long startRevision,
-            Duration leaseGrace,
-            boolean acceptsPartial) {
-        public static final Options DEFAULT = new Options(false, null, Duration.ZERO, false);
-    }
-
-    /// What was restored.
-    ///
-    /// @param flaws what no store could have had, and what was done about it
-    public record Summary(long keys, int leases, int users, List<String> flaws) {}
-
-    /// A member of the new cluster.
-    ///
-    /// @param voters the peer addresses of all its members
-    /// @param predecessor the cluster that the data comes from; 0 if that is not known
-    public record InitialMember(
-            long cluster, MemberId id, SortedMap<MemberId, String> voters, long predecessor) {}
 
     /// Rejects a first revision that does not exceed `revision`, or is too large.
     static void checkContinues(long start, long revision) throws StartException {
@@ -127,8 +65,8 @@ public final class RestoredDirectory {
         try {
             DataDirectory.create(
                     target,
-                    member.cluster,
-                    member.id,
+                    member.cluster(),
+                    member.id(),
                     directory -> summary[0] = writeTo(directory, member, config));
             return summary[0];
         } catch (DirectoryNotEmptyException occupied) {
@@ -150,153 +88,8 @@ public final class RestoredDirectory {
                 var store =
                         new KvStore(
                                 directory.disk(Subdirectories.REVISIONS), config.storeOptions())) {
-            return writeTo(log, snapshots, directory.disk(Subdirectories.RECOVERY), member, store);
-        }
-    }
-
-    /// Writes a member's first snapshot, and a log that starts after it. Both must be empty. Not
-    /// atomic: discard them if it fails.
-    ///
-    /// @param store an empty store on the member's disk, which writes the revision files
-    public Summary writeTo(
-            LogStore log,
-            DiskSnapshots snapshots,
-            Disk recovery,
-            InitialMember member,
-            KvStore store)
-            throws IOException {
-        if (member.predecessor != 0) {
-            new RecoveryFiles(recovery).addPredecessor(member.predecessor);
-        }
-        var flaws = new ArrayList<String>();
-        var adjusted =
-                new AdjustedContent(
-                        content,
-                        options.keepsRevisions,
-                        options.leaseGrace.toMillis(),
-                        withUsablePasswords(content.auth(), flaws));
-        store.restore(adjusted);
-        findKeysWithoutLease(store, flaws);
-        if (!flaws.isEmpty() && !options.acceptsPartial) {
-            throw new IOException(
-                    String.join("; ", flaws)
-                            + ". To restore it nevertheless, use 'balsa restore --partial'");
-        }
-        if (!options.keepsRevisions) {
-            var _ = store.apply(FIRST, CommandFormat.encode(new Command.RequireBump()));
-        }
-        if (options.startRevision != null) {
-            var _ =
-                    store.apply(
-                            FIRST,
-                            CommandFormat.encode(new Command.BumpRevision(options.startRevision)));
-        }
-        var membership = Membership.ofVoters(member.voters);
-        var metadata = new SnapshotMetadata(FIRST, new MembershipEntry(FIRST, membership));
-        try (var view = store.view();
-                var draft = snapshots.begin(metadata)) {
-            progress.report("saving the index of", 0);
-            view.writeTo(draft.stream());
-            draft.finish();
-            log.write(LogWrite.reset(new Ballot(FIRST.term(), null), FIRST));
-            progress.report("saving the index of", 1);
-        }
-        return new Summary(
-                store.frozenKeyValues().count(KeyRange.ALL),
-                store.content().leases().size(),
-                store.auth().users().size(),
-                flaws);
-    }
-
-    private static AuthState withUsablePasswords(AuthState auth, List<String> flaws) {
-        var users = new ArrayList<User>();
-        for (var user : auth.users().values()) {
-            var hash = user.passwordHash();
-            if (hash.isEmpty()
-                    || (Passwords.isHash(hash) && !COSTLY_BCRYPT.matcher(hash).matches())) {
-                users.add(user);
-            } else {
-                flaws.add(
-                        ("the password hash of user %s is malformed or too costly to"
-                                        + " check, so the user needs a new password")
-                                .formatted(user.name()));
-                users.add(new User(user.name(), "", user.passwordRevision(), user.roles()));
-            }
-        }
-        return AuthState.of(auth.isEnabled(), auth.revision(), users, auth.roles().values());
-    }
-
-    private void findKeysWithoutLease(KvStore store, List<String> flaws) throws IOException {
-        var known = content.leases().stream().mapToLong(Lease::id).sorted().toArray();
-        var named = new ArrayList<String>();
-        var count = new long[1];
-        store.scan(
-                KeyRange.ALL,
-                keyValue -> {
-                    if (keyValue.lease() != 0
-                            && Arrays.binarySearch(known, keyValue.lease()) < 0
-                            && ++count[0] <= KEYS_NAMED_MAX) {
-                        named.add(keyValue.key().toString());
-                    }
-                    return true;
-                });
-        if (count[0] > 0) {
-            flaws.add(
-                    ("the lease of %,d keys is missing, so they expire %d s after the"
-                                    + " start unless it is renewed: %s%s")
-                            .formatted(
-                                    count[0],
-                                    StoreContent.UNKNOWN_TTL_MILLIS / 1_000,
-                                    String.join(", ", named),
-                                    count[0] > named.size() ? ", …" : ""));
-        }
-    }
-
-    /// With extended leases, and without a history that a bump would discard anyway.
-    private record AdjustedContent(
-            StoreContent content, boolean keepsHistory, long leaseGraceMillis, AuthState auth)
-            implements StoreContent {
-        @Override
-        public long revision() {
-            return content.revision();
-        }
-
-        @Override
-        public long compactedRevision() {
-            return keepsHistory ? content.compactedRevision() : revision();
-        }
-
-        @Override
-        public boolean isBumped() {
-            return keepsHistory && content.isBumped();
-        }
-
-        @Override
-        public List<Lease> leases() throws IOException {
-            return content.leases().stream()
-                    .map(lease ->
-                            lease.isRevoked()
-                                    ? lease
-                                    : lease.withRemaining(
-                                            Math.max(lease.remainingMillis(), leaseGraceMillis)))
-                    .toList();
-        }
-
-        @Override
-        public void keyValues(Consumer<KeyValue> consumer) throws IOException {
-            keyValuesAt(compactedRevision(), consumer);
-        }
-
-        @Override
-        public void keyValuesAt(long revision, Consumer<KeyValue> consumer) throws IOException {
-            content.keyValuesAt(revision, consumer);
-        }
-
-        @Override
-        public void changes(Consumer<KeyValue> consumer) throws IOException {
-            if (keepsHistory) {
-                content.changes(consumer);
-            }
+            return restored.writeTo(
+                    log, snapshots, directory.disk(Subdirectories.RECOVERY), member, store);
         }
     }
 }

@@ -1,13 +1,14 @@
 package io.balsa.server.startup;
 
 import io.balsa.raft.log.disk.DataDirectory;
+import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.server.config.ServerConfig.LogKind;
+import io.balsa.server.service.backup.restore.Salvage;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 import io.balsa.server.startup.directory.LogLocation.Subdirectories;
-import io.balsa.server.startup.salvage.Salvage;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,9 +57,11 @@ public final class StoppedMembers {
                                 directory.disk(Subdirectories.REVISIONS),
                                 directory.disk(Subdirectories.RECOVERY)));
             }
+            var temporary = Files.createTempDirectory(scratch, "balsa-store-");
+            opened.<AutoCloseable>add(() -> FileDisk.deleteDirectory(temporary));
             return Salvage.<T, X>read(
                     sources,
-                    scratch,
+                    FileDisk.open(temporary),
                     progress,
                     found -> {
                         unknown.addAll(found.missing());

@@ -16,9 +16,9 @@ import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.backup.archive.BackupReader.RestoreTarget;
+import io.balsa.server.service.backup.restore.RestoredStore;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 import io.balsa.server.startup.ClusterRestore;
-import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.server.startup.StartException;
 
 import org.jspecify.annotations.Nullable;
@@ -142,7 +142,7 @@ public final class RestoreCommand implements Runnable {
             throws IOException {
         try {
             var wanted =
-                    new RestoredDirectory.Options(
+                    new RestoredStore.Options(
                             keepsRevisions, startRevision, leaseGrace, acceptsPartial);
             return ClusterRestore.restore(source, config, wanted, progress);
         } catch (StartException failure) {

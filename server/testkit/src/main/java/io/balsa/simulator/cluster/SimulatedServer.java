@@ -32,6 +32,7 @@ import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.grpc.CallErrorInterceptor;
 import io.balsa.server.service.backup.archive.Archive;
+import io.balsa.server.service.backup.restore.RestoredStore;
 import io.balsa.server.service.debug.DebugRequests.Diagnostics;
 import io.balsa.server.service.lifecycle.Intent;
 import io.balsa.server.service.lifecycle.RecoveryFiles;
@@ -50,7 +51,6 @@ import io.balsa.server.startup.ClientUrls;
 import io.balsa.server.startup.ClusterId;
 import io.balsa.server.startup.IntentReader;
 import io.balsa.server.startup.MemberStarter;
-import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.server.startup.StartupSequence.CompositeObserver;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.server.telemetry.tracing.Tracing;
@@ -348,7 +348,7 @@ public final class SimulatedServer implements FaultTarget {
     /// Fills its empty disk, as `balsa restore` does.
     ///
     /// @param voters the peer addresses of the new cluster's members
-    public void restore(RestoredDirectory backup, SortedMap<MemberId, String> voters)
+    public void restore(RestoredStore backup, SortedMap<MemberId, String> voters)
             throws IOException {
         restore(backup, voters, null);
     }
@@ -357,14 +357,14 @@ public final class SimulatedServer implements FaultTarget {
     ///
     /// @param predecessor a member of the cluster that the backup comes from
     public void restore(
-            RestoredDirectory backup,
+            RestoredStore backup,
             SortedMap<MemberId, String> voters,
             @Nullable Identity predecessor)
             throws IOException {
         var old = predecessor == null ? 0 : predecessor.cluster();
         var id = voters.containsKey(id()) ? id() : voters.firstKey();
         var member =
-                new RestoredDirectory.InitialMember(
+                new RestoredStore.InitialMember(
                         ClusterId.of(configured) ^ (old & 0xFFFF), id, voters, old);
         identity = new Identity(member.cluster(), id);
         try (var stores = openStores()) {

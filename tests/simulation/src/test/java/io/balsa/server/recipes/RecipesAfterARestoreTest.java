@@ -8,8 +8,8 @@ import io.balsa.client.LeaseState;
 import io.balsa.client.recipes.HeldLock;
 import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.server.VirtualMembers;
+import io.balsa.server.service.backup.restore.RestoredStore;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
-import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 
@@ -89,9 +89,9 @@ class RecipesAfterARestoreTest {
     private void restore(StoreContent backup, boolean isBumped) throws Exception {
         members.cluster().decommission(member);
         member = members.add(VirtualMembers.settings(1, 1, Map.of()));
-        var options = new RestoredDirectory.Options(!isBumped, null, Duration.ZERO, false);
+        var options = new RestoredStore.Options(!isBumped, null, Duration.ZERO, false);
         member.restore(
-                new RestoredDirectory(backup, options, Progress.IGNORED),
+                new RestoredStore(backup, options, Progress.IGNORED),
                 new TreeMap<>(Map.of(member.id(), SimulatedCluster.peerAddress(1))));
         member.start();
         members.advance(RECONNECTION);

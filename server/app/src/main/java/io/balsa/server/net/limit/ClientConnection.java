@@ -1,5 +1,6 @@
 package io.balsa.server.net.limit;
 
+import io.balsa.server.service.admission.ConnectionLimit;
 import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.memory.Ledger.Account;
 import io.balsa.server.service.memory.Ledger.Classification;

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 /// The limits of the client port.
 ///
 /// @param connectionsMax the maximum number of open connections; a further one displaces another,
-///   see [io.balsa.server.net.limit.ConnectionLimit]
+///   see [io.balsa.server.service.admission.ConnectionLimit]
 /// @param callsPerConnectionMax the maximum number of concurrent gRPC calls per connection; further
 ///   calls wait in the client or are rejected
 /// @param httpHeadBytesMax the maximum size of the request line (414), and of the headers (431)

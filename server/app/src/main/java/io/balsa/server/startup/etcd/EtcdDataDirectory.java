@@ -11,6 +11,7 @@ import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.service.backup.restore.RestoredStore;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
@@ -166,14 +167,14 @@ public final class EtcdDataDirectory {
         var file = FileDisk.openReadOnly(snap.resolve("db"));
         try (var snapshot = SnapshotFile.open(file, Progress.IGNORED, Checksum.OPTIONAL)) {
             var member =
-                    new RestoredDirectory.InitialMember(
+                    new RestoredStore.InitialMember(
                             clusterId(restore, snapshot),
                             restore.members().idOf(restore.name()),
                             voters,
                             snapshot.cluster());
             // No operator is there to decide, and etcd would start.
             var options =
-                    new RestoredDirectory.Options(isMigration(snapshot), null, Duration.ZERO, true);
+                    new RestoredStore.Options(isMigration(snapshot), null, Duration.ZERO, true);
             new RestoredDirectory(snapshot, options, Progress.IGNORED)
                     .create(importing, member, config)
                     .flaws()

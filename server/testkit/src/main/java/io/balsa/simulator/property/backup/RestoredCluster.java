@@ -5,8 +5,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.raft.model.MemberId;
+import io.balsa.server.service.backup.restore.RestoredStore;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
-import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.server.startup.StartException;
 import io.balsa.simulator.cluster.Hardware;
 import io.balsa.simulator.cluster.SimulatedApiClient;
@@ -61,8 +61,8 @@ final class RestoredCluster implements AutoCloseable {
         }
         for (var member : cluster.members()) {
             world.runFor(random.nextLong(PAUSE_NANOS_MAX));
-            var options = new RestoredDirectory.Options(!isBumped, null, LEASE_GRACE, false);
-            member.restore(new RestoredDirectory(backup, options, Progress.IGNORED), voters);
+            var options = new RestoredStore.Options(!isBumped, null, LEASE_GRACE, false);
+            member.restore(new RestoredStore(backup, options, Progress.IGNORED), voters);
             member.start();
         }
         new EveryoneIsServed(cluster).await(List::of);

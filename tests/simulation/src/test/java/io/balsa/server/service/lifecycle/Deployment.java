@@ -8,8 +8,8 @@ import com.google.protobuf.ByteString;
 
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.VirtualMembers;
+import io.balsa.server.service.backup.restore.RestoredStore;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
-import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.ClusterGrpc;
@@ -192,10 +192,9 @@ final class Deployment {
         crash();
         first.wipe();
         first.disk().powerOn();
-        var options = RestoredDirectory.Options.DEFAULT;
+        var options = RestoredStore.Options.DEFAULT;
         var content = members.cluster().ledger().store().content();
-        first.restore(
-                new RestoredDirectory(content, options, Progress.IGNORED), voters, predecessor);
+        first.restore(new RestoredStore(content, options, Progress.IGNORED), voters, predecessor);
         first.start();
     }
 

@@ -2,9 +2,9 @@ package io.balsa.server.service.pipeline;
 
 import io.balsa.raft.testkit.world.SimulatedDisk;
 import io.balsa.server.VirtualMembers;
+import io.balsa.server.service.backup.restore.RestoredStore;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
-import io.balsa.server.startup.RestoredDirectory;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.MaintenanceGrpc;
@@ -34,11 +34,11 @@ final class Backups {
     static SimulatedServer restore(VirtualMembers members, byte[] backup) throws Exception {
         var member = members.add(VirtualMembers.settings(1, 1, Map.of("cluster.name", "restored")));
         var voters = new TreeMap<>(Map.of(member.id(), SimulatedCluster.peerAddress(1)));
-        var options = new RestoredDirectory.Options(true, null, Duration.ZERO, false);
+        var options = new RestoredStore.Options(true, null, Duration.ZERO, false);
         var file = new SimulatedDisk(new SplittableRandom(0)).create("backup", backup.length);
         file.write(0, ByteBuffer.wrap(backup));
         try (var snapshot = SnapshotFile.open(file, (_, _) -> {}, Checksum.REQUIRED)) {
-            member.restore(new RestoredDirectory(snapshot, options, (_, _) -> {}), voters);
+            member.restore(new RestoredStore(snapshot, options, (_, _) -> {}), voters);
         }
         member.start();
         return member;

@@ -1,4 +1,4 @@
-package io.balsa.server.startup.salvage;
+package io.balsa.server.service.backup.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.balsa.server.startup.salvage;
+package io.balsa.server.service.backup.restore;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
@@ -24,7 +24,6 @@ import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.DiskFile;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.disk.GrowingFile;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
@@ -37,13 +36,10 @@ import io.balsa.server.service.lifecycle.RecoveryFiles;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -93,10 +89,10 @@ public final class Salvage {
 
     /// Passes the data to `reader`. The revision files are read in place, and not changed.
     ///
-    /// @param scratch a directory for the revisions that are repaired, or only in the log
+    /// @param scratch an empty disk for the revisions that are repaired, or only in the log
     /// @throws IOException if there is no data, or it is of different clusters or histories
     public static <T, X extends Exception> T read(
-            List<Source> sources, Path scratch, Progress progress, Reader<T, X> reader)
+            List<Source> sources, Disk scratch, Progress progress, Reader<T, X> reader)
             throws IOException, X {
         var cluster =
                 sources.stream()
@@ -113,12 +109,13 @@ public final class Salvage {
             var log = parts.add(new SalvagedLog(sources.stream().map(Source::log).toList()));
             var snapshot = latestSnapshot(sources, parts);
             var base = snapshot == null || log.hasAllUpTo(snapshot.last) ? null : snapshot;
+            var revisions = (base == null ? sources.getFirst() : base.source).revisions;
             var salvage =
                     new Salvage(
-                            temporaryStore(
-                                    base == null ? sources.getFirst() : base.source,
-                                    scratch,
-                                    parts));
+                            parts.add(
+                                    new KvStore(
+                                            new OverlayDisk(revisions, scratch),
+                                            StoreOptions.DEFAULT)));
             if (base != null) {
                 salvage.restore(base, sources);
             }
@@ -178,15 +175,6 @@ public final class Salvage {
             }
         }
         return best;
-    }
-
-    private static KvStore temporaryStore(Source source, Path parent, OpenResources parts)
-            throws IOException {
-        var directory = Files.createTempDirectory(parent, "balsa-store-");
-        Closeable deletion = () -> FileDisk.deleteDirectory(directory);
-        parts.add(deletion);
-        var overlay = new OverlayDisk(source.revisions, FileDisk.open(directory));
-        return parts.add(new KvStore(overlay, StoreOptions.DEFAULT));
     }
 
     private void restore(Base base, List<Source> sources) throws IOException {

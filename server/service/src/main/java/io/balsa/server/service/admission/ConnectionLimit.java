@@ -1,4 +1,4 @@
-package io.balsa.server.net.limit;
+package io.balsa.server.service.admission;
 
 import io.balsa.raft.transport.RateLimitedLog;
 

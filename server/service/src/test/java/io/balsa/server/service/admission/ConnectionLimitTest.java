@@ -1,4 +1,4 @@
-package io.balsa.server.net.limit;
+package io.balsa.server.service.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
