@@ -55,7 +55,7 @@ public final class ClientPort implements AutoCloseable {
     private final ChannelGroup connections =
             new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE);
     private final EventLoopGroup loops = newEventLoops();
-    private volatile ClientConnection.Shared shared;
+    private volatile ClientConnection.Port port;
     private final CompletableFuture<Throwable> failure;
     private final CallCounts calls;
     private final AtomicBoolean isClosing = new AtomicBoolean();
@@ -82,8 +82,8 @@ public final class ClientPort implements AutoCloseable {
     public ClientPort(
             ClientPortLimits limits, Ledger ledger, CallClassifier classifier, CallCounts calls) {
         this.calls = calls;
-        this.shared = ClientConnection.Shared.of(classifier, limits, ledger);
-        this.failure = shared.memory().exhaustion();
+        this.port = ClientConnection.Port.of(classifier, limits, ledger);
+        this.failure = port.memory().exhaustion();
         loops.forEach(loop -> loop.terminationFuture().addListener(_ -> onEventLoopTerminated()));
     }
 
@@ -138,7 +138,7 @@ public final class ClientPort implements AutoCloseable {
                                         channel.pipeline()
                                                 .addLast(
                                                         new ProtocolChoice(
-                                                                listener, services, shared, calls));
+                                                                listener, services, port, calls));
                                     }
                                 })
                         .bind(listener.address())
@@ -152,7 +152,7 @@ public final class ClientPort implements AutoCloseable {
     /// Changes the limits. What all connections share changes at once, and the limits of a single
     /// connection apply to new ones.
     public synchronized void reload(ClientPortLimits limits) {
-        shared = shared.reload(limits);
+        port = port.reload(limits);
     }
 
     /// The bound addresses, in the order of the calls to [#listen].
@@ -176,7 +176,7 @@ public final class ClientPort implements AutoCloseable {
                 connection.pipeline().fireUserEventTriggered(new ClientConnection.Drain()));
         connections
                 .newCloseFuture()
-                .awaitUninterruptibly(shared.limits().timeouts().drainTimeoutNanos(), NANOSECONDS);
+                .awaitUninterruptibly(port.limits().timeouts().drainTimeoutNanos(), NANOSECONDS);
         loops.shutdownGracefully(0, 0, NANOSECONDS).awaitUninterruptibly();
     }
 

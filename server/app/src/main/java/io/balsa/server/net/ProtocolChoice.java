@@ -47,7 +47,7 @@ final class ProtocolChoice extends ByteToMessageDecoder {
     private final ClientPort.Listener listener;
     private final HttpHandler handler;
     private final GrpcServices services;
-    private final ClientConnection.Shared shared;
+    private final ClientConnection.Port port;
     private final ClientPortLimits limits;
     private final CallCounts calls;
 
@@ -58,26 +58,26 @@ final class ProtocolChoice extends ByteToMessageDecoder {
     ProtocolChoice(
             ClientPort.Listener listener,
             GrpcServices services,
-            ClientConnection.Shared shared,
+            ClientConnection.Port port,
             CallCounts calls) {
         this.listener = listener;
         this.handler = listener.handlers().http();
         this.services = services;
-        this.shared = shared;
-        this.limits = shared.limits();
+        this.port = port;
+        this.limits = port.limits();
         this.calls = calls;
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        var connections = shared.sockets();
+        var connections = port.sockets();
         var count = connections.incrementAndGet();
         context.channel().closeFuture().addListener(_ -> connections.decrementAndGet());
         if (count > limits.connectionsMax() + CLOSING_MAX) {
             var _ = context.close();
             return;
         }
-        client = new ClientConnection(context.channel(), shared, listener.tls() != null);
+        client = new ClientConnection(context.channel(), port, listener.tls() != null);
         var timeoutNanos = limits.timeouts().handshakeTimeoutNanos();
         handshakeTimer = client.throttle().disconnectAfter(timeoutNanos);
         var tls = listener.tls();
@@ -104,7 +104,7 @@ final class ProtocolChoice extends ByteToMessageDecoder {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-        shared.memory().checkOutOfMemory(failure);
+        port.memory().checkOutOfMemory(failure);
         var _ = context.close();
     }
 
@@ -138,7 +138,7 @@ final class ProtocolChoice extends ByteToMessageDecoder {
                 context,
                 client,
                 output -> exchanges(output, client),
-                () -> handler.rejected(HttpResponse.error(503, shared.memory().inputsFull())));
+                () -> handler.rejected(HttpResponse.error(503, port.memory().inputsFull())));
         context.pipeline().remove(this);
     }
 

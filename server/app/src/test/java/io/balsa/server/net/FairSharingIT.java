@@ -172,7 +172,7 @@ class FairSharingIT {
         HttpHandler handler =
                 _ -> completedStage(HttpResponse.text(200, "" + served.incrementAndGet()));
         var limits = ClientPortLimits.defaults();
-        var shared = ClientConnection.Shared.of(PortFixture.BY_TOKEN, limits, fixture.ledger);
+        var shared = ClientConnection.Port.of(PortFixture.BY_TOKEN, limits, fixture.ledger);
         var channel = PortFixture.embedded(handler, limits, shared);
 
         channel.writeInbound(Unpooled.copiedBuffer(head("GET /", "a", 0).repeat(500), ISO_8859_1));

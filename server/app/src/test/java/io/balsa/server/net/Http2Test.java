@@ -591,7 +591,7 @@ class Http2Test {
     private void connect(HttpHandler handler, int windowBytes) throws Exception {
         var limits = ClientPortLimits.defaults();
         var shared =
-                ClientConnection.Shared.of(
+                ClientConnection.Port.of(
                         (_, _) -> new Classification("", true, Reserve.NONE), limits, ledger);
         var handlers = new ClientPort.Handlers(List.of(service), handler);
         var listener = new ClientPort.Listener(channel.localAddress(), handlers, null, false);

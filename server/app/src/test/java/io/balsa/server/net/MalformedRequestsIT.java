@@ -72,8 +72,7 @@ class MalformedRequestsIT {
     /// Does not use a socket, because that would sometimes join the parts.
     private static String reply(String... parts) {
         var limits = ClientPortLimits.defaults();
-        var shared =
-                ClientConnection.Shared.of(PortFixture.BY_ADDRESS, limits, new Ledger(1 << 30));
+        var shared = ClientConnection.Port.of(PortFixture.BY_ADDRESS, limits, new Ledger(1 << 30));
         var channel = PortFixture.embedded(PortFixture.echo(), limits, shared);
         for (var part : parts) {
             if (channel.isOpen()) {

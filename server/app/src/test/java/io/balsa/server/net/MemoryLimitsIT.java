@@ -185,7 +185,7 @@ class MemoryLimitsIT {
                                 : completedStage(HttpResponse.text(200, ""));
         var limits = ClientPortLimits.defaults();
         var ledger = new Ledger(2 * MIB);
-        var shared = ClientConnection.Shared.of(PortFixture.BY_ADDRESS, limits, ledger);
+        var shared = ClientConnection.Port.of(PortFixture.BY_ADDRESS, limits, ledger);
         var channel = PortFixture.embedded(handler, limits, shared);
         var ahead = "GET /next HTTP/1.1\r\nHost: x\r\n\r\n".repeat(3_000);
 
@@ -325,7 +325,7 @@ class MemoryLimitsIT {
     @Test
     void anAnnouncedBodyTakesNoMemory() {
         var limits = ClientPortLimits.defaults();
-        var shared = ClientConnection.Shared.of(PortFixture.BY_ADDRESS, limits, fixture.ledger);
+        var shared = ClientConnection.Port.of(PortFixture.BY_ADDRESS, limits, fixture.ledger);
         var channel = PortFixture.embedded(echo(), limits, shared);
 
         channel.writeInbound(Unpooled.copiedBuffer(head(MIB) + "x", UTF_8));

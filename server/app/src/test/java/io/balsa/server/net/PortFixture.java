@@ -127,7 +127,7 @@ final class PortFixture implements AfterEachCallback {
 
     /// An HTTP/1.1 connection without a socket, with a frozen clock.
     static EmbeddedChannel embedded(
-            HttpHandler handler, ClientPortLimits limits, ClientConnection.Shared shared) {
+            HttpHandler handler, ClientPortLimits limits, ClientConnection.Port shared) {
         var channel = new EmbeddedChannel();
         channel.freezeTime();
         var client = new ClientConnection(channel, shared, false);

@@ -42,15 +42,15 @@ public final class ClientConnection {
     /// What all connections of a port share.
     ///
     /// @param sockets counts the open connections, including those that are being displaced
-    public record Shared(
+    public record Port(
             ClientPortLimits limits,
             CallClassifier classifier,
             PortMemory memory,
             ConnectionLimit connections,
             ReadThrottle.Pauses pauses,
             AtomicInteger sockets) {
-        public static Shared of(CallClassifier classifier, ClientPortLimits limits, Ledger ledger) {
-            return new Shared(
+        public static Port of(CallClassifier classifier, ClientPortLimits limits, Ledger ledger) {
+            return new Port(
                     limits,
                     classifier,
                     new PortMemory(ledger, new CompletableFuture<>()),
@@ -60,9 +60,9 @@ public final class ClientConnection {
         }
 
         /// Changes the connection limit, and returns what new connections share with the open ones.
-        public Shared reload(ClientPortLimits changed) {
+        public Port reload(ClientPortLimits changed) {
             connections.resize(changed.connectionsMax());
-            return new Shared(changed, classifier, memory, connections, pauses, sockets);
+            return new Port(changed, classifier, memory, connections, pauses, sockets);
         }
     }
 
@@ -78,7 +78,7 @@ public final class ClientConnection {
     }
 
     private final Channel channel;
-    private final Shared port;
+    private final Port port;
     private final SocketAddress remote;
     private final ReadThrottle throttle;
     private final ConnectionLimit.Slot slot;
@@ -91,7 +91,7 @@ public final class ClientConnection {
     private Reservation input;
 
     /// Admits a new connection, which may displace another.
-    public ClientConnection(Channel channel, Shared port, boolean hasTls) {
+    public ClientConnection(Channel channel, Port port, boolean hasTls) {
         this.remote =
                 channel.remoteAddress() instanceof InetSocketAddress socket
                         ? socket

@@ -7,7 +7,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static java.util.stream.Collectors.toSet;
 
 import io.balsa.server.service.backup.BackupCheck.CheckSchedule.Item;
-import io.balsa.server.service.backup.ContinuousBackup.Parts;
 import io.balsa.server.service.backup.archive.Archive.DamagedObjectException;
 import io.balsa.server.service.backup.archive.Branch;
 import io.balsa.server.service.backup.archive.ObjectName;
@@ -53,7 +52,7 @@ final class BackupCheck {
     /// A step reads at most this many objects, however small.
     private static final int STEP_OBJECTS_MAX = 64;
 
-    private final Parts parts;
+    private final ContinuousBackup backup;
     private final BackupLog log;
     private final Timeline timeline;
     private final ChangeUploader changes;
@@ -69,13 +68,13 @@ final class BackupCheck {
     private long gaps;
 
     BackupCheck(
-            Parts parts,
+            ContinuousBackup backup,
             BackupLog log,
             Timeline timeline,
             ChangeUploader changes,
             CheckpointUploader checkpoints,
             CheckSchedule schedule) {
-        this.parts = parts;
+        this.backup = backup;
         this.log = log;
         this.timeline = timeline;
         this.changes = changes;
@@ -227,11 +226,11 @@ final class BackupCheck {
 
     /// Reads the objects that are due. It needs a pin.
     void step(long periodMillis) throws IOException {
-        var budget = (long) parts.objectBytes();
-        for (var item = schedule.due(parts.millis(), periodMillis);
+        var budget = (long) backup.objectBytes;
+        for (var item = schedule.due(backup.millis(), periodMillis);
                 item != null && budget > 0;
-                item = schedule.due(parts.millis(), periodMillis)) {
-            var millis = parts.millis();
+                item = schedule.due(backup.millis(), periodMillis)) {
+            var millis = backup.millis();
             var bytes = 0L;
             try {
                 bytes = timeline.open(item.kind(), item.name()).envelope().getSerializedSize();
@@ -239,7 +238,7 @@ final class BackupCheck {
                 repair(List.of(item), damage.getMessage());
             }
             schedule.onChecked(item, millis);
-            budget -= Math.max(bytes, Math.ceilDiv(parts.objectBytes(), STEP_OBJECTS_MAX));
+            budget -= Math.max(bytes, Math.ceilDiv(backup.objectBytes, STEP_OBJECTS_MAX));
         }
     }
 
@@ -295,7 +294,7 @@ final class BackupCheck {
                                             .toList(),
                                     log.read(),
                                     new PacedScan(
-                                            "the backup", parts.runtime(), () -> !log.isLeading()));
+                                            "the backup", backup.runtime, () -> !log.isLeading()));
                 };
         if (!isRepaired) {
             giveUp();
@@ -333,7 +332,7 @@ final class BackupCheck {
     }
 
     private void giveUp() throws IOException {
-        var notice = new Notice(parts.millis(), 0, Notice.Event.GAP, "" + log.latest().revision());
+        var notice = new Notice(backup.millis(), 0, Notice.Event.GAP, "" + log.latest().revision());
         timeline.put(notice);
         LOG.warn("the backup has a gap, and continues with a full checkpoint");
         log.update(BackupState.Builder::clearOldest);

@@ -9,7 +9,6 @@ import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.raft.Consistency;
-import io.balsa.server.service.backup.ContinuousBackup.Parts;
 import io.balsa.server.service.backup.archive.ObjectName;
 import io.balsa.server.service.backup.format.BackupState;
 import io.balsa.server.service.backup.format.Contents;
@@ -26,7 +25,7 @@ import java.util.function.UnaryOperator;
 /// read is linearizable, and all fails once this member no longer leads that term. The methods
 /// block, and fail with a [CompletionException]; one thread at a time calls them.
 final class BackupLog {
-    private final Parts parts;
+    private final ContinuousBackup backup;
     private final long term;
 
     private volatile BackupState state;
@@ -53,8 +52,8 @@ final class BackupLog {
         }
     }
 
-    BackupLog(Parts parts, long term) throws IOException {
-        this.parts = parts;
+    BackupLog(ContinuousBackup backup, long term) throws IOException {
+        this.backup = backup;
         this.term = term;
         this.state = BackupState.parseFrom(query(KvStore::backupState).array());
         this.recorded = state;
@@ -85,7 +84,7 @@ final class BackupLog {
         if (!state.equals(recorded)) {
             recorded = null;
             var command = new Command.RecordBackup(Bytes.owning(state.toByteArray()));
-            parts.runtime().await(parts.store().executeInTerm(command, term));
+            backup.runtime.await(backup.store.executeInTerm(command, term));
             recorded = state;
         }
     }
@@ -96,13 +95,13 @@ final class BackupLog {
     }
 
     View read() {
-        var nanos = parts.nanos();
+        var nanos = backup.nanos();
         return query(replica ->
                 new View(
                         replica.content(),
                         replica.keyValueHash(),
                         nanos,
-                        parts.millis() + 1,
+                        backup.millis() + 1,
                         replica.frozenKeyValues().bytes(KeyRange.ALL)));
     }
 
@@ -113,20 +112,16 @@ final class BackupLog {
 
     /// Thread-safe.
     boolean isLeading() {
-        return parts.leads(term);
+        return backup.leads(term);
     }
 
     private <T> T query(Function<KvStore, T> reader) {
         var result =
-                parts.store()
-                        .queryAsCluster(
-                                replica ->
-                                        Optional.of(replica).filter(_ -> isLeading()).map(reader),
-                                Consistency.LINEARIZABLE);
-        return parts.runtime()
-                .await(
-                        result.thenApply(found ->
-                                found.orElseThrow(
-                                        () -> new IllegalStateException("leadership was lost"))));
+                backup.store.queryAsCluster(
+                        replica -> Optional.of(replica).filter(_ -> isLeading()).map(reader),
+                        Consistency.LINEARIZABLE);
+        return backup.runtime.await(
+                result.thenApply(found ->
+                        found.orElseThrow(() -> new IllegalStateException("leadership was lost"))));
     }
 }

@@ -8,7 +8,6 @@ import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.server.service.backup.BackupLog.View;
-import io.balsa.server.service.backup.ContinuousBackup.Parts;
 import io.balsa.server.service.backup.archive.Archive.Decoded;
 import io.balsa.server.service.backup.archive.LeaseTtls;
 import io.balsa.server.service.backup.archive.ObjectName;
@@ -38,7 +37,7 @@ final class ChangeUploader {
     /// A member with a larger heap may have written the object that a replacement stands for.
     private static final int REPLACEMENT_OBJECTS_MAX = 8;
 
-    private final Parts parts;
+    private final ContinuousBackup backup;
     private final BackupLog log;
     private final Timeline timeline;
     private @Nullable Sealed unsent;
@@ -58,8 +57,8 @@ final class ChangeUploader {
         void onUploaded(Sealed object, long millis);
     }
 
-    ChangeUploader(Parts parts, BackupLog log, Timeline timeline) {
-        this.parts = parts;
+    ChangeUploader(ContinuousBackup backup, BackupLog log, Timeline timeline) {
+        this.backup = backup;
         this.log = log;
         this.timeline = timeline;
     }
@@ -78,7 +77,7 @@ final class ChangeUploader {
     void upload(View view, Listener listener) throws IOException {
         send(listener);
         var current = LeaseTtls.of(view.content().leases());
-        var cursor = new ChangeCursor(parts.replica().changes(), log.latest().end(), view.end());
+        var cursor = new ChangeCursor(backup.replica.changes(), log.latest().end(), view.end());
         while (!log.latest().end().equals(view.end())
                 || !hasRecordedAll
                 || authRevision != view.content().auth().revision()
@@ -96,7 +95,7 @@ final class ChangeUploader {
         var object = unsent;
         if (object != null) {
             log.flush();
-            var millis = parts.millis();
+            var millis = backup.millis();
             timeline.put(object);
             unsent = null;
             listener.onUploaded(object, millis);
@@ -108,7 +107,7 @@ final class ChangeUploader {
         var records =
                 previous.equals(ObjectName.ROOT)
                         ? new ChangeRecords()
-                        : cursor.read(parts.objectBytes());
+                        : cursor.read(backup.objectBytes);
         var isGap = cursor.position().equals(previous.end()) && !previous.end().equals(view.end());
         if (isGap && previous.number() > 0) {
             LOG.info(
@@ -135,7 +134,7 @@ final class ChangeUploader {
         var millis = isLast ? view.millis() : timeOf(end);
         var start = isGap ? ObjectName.GAP : previous.end();
         var object =
-                parts.seal(
+                backup.seal(
                         timeline,
                         Kind.CHANGES,
                         contents,
@@ -157,7 +156,7 @@ final class ChangeUploader {
     private Contents.Builder withMarks(
             ChangeRecords records, ValueAddress start, ValueAddress end) {
         var contents = Decoded.with(records);
-        var times = parts.time().times();
+        var times = backup.time.times();
         for (var mark :
                 start.equals(end)
                         ? List.<RevisionTimes.Mark>of()
@@ -171,8 +170,8 @@ final class ChangeUploader {
     }
 
     private long timeOf(ValueAddress end) {
-        var mark = parts.time().times().of(lastRevision(end));
-        return mark == null ? parts.millis() : mark.untilMillis();
+        var mark = backup.time.times().of(lastRevision(end));
+        return mark == null ? backup.millis() : mark.untilMillis();
     }
 
     private static long lastRevision(ValueAddress end) {
@@ -186,13 +185,11 @@ final class ChangeUploader {
         var view = log.read();
         var isGap = from.end().equals(ObjectName.GAP);
         var cursor =
-                new ChangeCursor(
-                        parts.replica().changes(), isGap ? to.end() : from.end(), to.end());
+                new ChangeCursor(backup.replica.changes(), isGap ? to.end() : from.end(), to.end());
         for (var previous = from; previous.number() < to.number(); ) {
             var isLast = previous.number() + 1 == to.number();
             var start = cursor.position();
-            var records =
-                    cursor.read((isLast ? REPLACEMENT_OBJECTS_MAX : 1L) * parts.objectBytes());
+            var records = cursor.read((isLast ? REPLACEMENT_OBJECTS_MAX : 1L) * backup.objectBytes);
             var end = cursor.position();
             if (!end.equals(to.end()) && (isLast || end.equals(start))) {
                 return false;
@@ -216,8 +213,8 @@ final class ChangeUploader {
                             isLast && to.millis() > 0
                                     ? to.millis()
                                     : Math.max(previous.millis(), timeOf(end)));
-            var object = parts.seal(timeline, Kind.CHANGES, contents, _ -> name);
-            var millis = parts.millis();
+            var object = backup.seal(timeline, Kind.CHANGES, contents, _ -> name);
+            var millis = backup.millis();
             timeline.put(object);
             listener.onUploaded(object, millis);
             previous = name;

@@ -8,7 +8,6 @@ import io.balsa.kv.store.files.ChangeRecords;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.server.service.backup.BackupLog.View;
-import io.balsa.server.service.backup.ContinuousBackup.Parts;
 import io.balsa.server.service.backup.archive.Archive.Decoded;
 import io.balsa.server.service.backup.archive.LeaseTtls;
 import io.balsa.server.service.backup.archive.ObjectName;
@@ -44,7 +43,7 @@ final class CheckpointUploader {
     /// What a key-value is counted as in addition to its key and value, while it is held.
     private static final int KEY_VALUE_OVERHEAD_BYTES = 64;
 
-    private final Parts parts;
+    private final ContinuousBackup backup;
     private final Timeline timeline;
     private final int objectBytes;
     private final ObjLongConsumer<ValueObject> listener;
@@ -54,10 +53,11 @@ final class CheckpointUploader {
     private List<ValueObject> reusable = List.of();
 
     /// @param listener is told of each new value object, with a Unix time before its upload
-    CheckpointUploader(Parts parts, Timeline timeline, ObjLongConsumer<ValueObject> listener) {
-        this.parts = parts;
+    CheckpointUploader(
+            ContinuousBackup backup, Timeline timeline, ObjLongConsumer<ValueObject> listener) {
+        this.backup = backup;
         this.timeline = timeline;
-        this.objectBytes = parts.objectBytes();
+        this.objectBytes = backup.objectBytes;
         this.listener = listener;
     }
 
@@ -98,7 +98,7 @@ final class CheckpointUploader {
                         .addChanges(LeaseTtls.NONE, Contents.newBuilder())
                         .setAuth(Decoded.encode(view.content().auth()))
                         .setSummary(view.summary());
-        var envelope = parts.envelope();
+        var envelope = backup.envelope();
         values.forEach(each -> envelope.addValues(each.reference()));
         var object = timeline.seal(Kind.CHECKPOINTS, envelope, contents.build(), _ -> name);
         timeline.put(object);
@@ -142,7 +142,7 @@ final class CheckpointUploader {
         var records = new ChangeRecords();
         keyValues.forEach(records::add);
         try {
-            var object = parts.seal(timeline, Kind.VALUES, Decoded.with(records), _ -> name);
+            var object = backup.seal(timeline, Kind.VALUES, Decoded.with(records), _ -> name);
             timeline.put(object);
             return object.name();
         } catch (IOException failure) {
@@ -243,8 +243,8 @@ final class CheckpointUploader {
             if (unsent.isEmpty()) {
                 return;
             }
-            var millis = parts.millis();
-            var random = name.with(parts.runtime().random().nextLong(), name.id());
+            var millis = backup.millis();
+            var random = name.with(backup.runtime.random().nextLong(), name.id());
             var object = ValueObject.of(put(random, unsent), unsent);
             named.add(object);
             listener.accept(object, millis);

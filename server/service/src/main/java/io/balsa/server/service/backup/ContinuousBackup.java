@@ -46,15 +46,24 @@ public final class ContinuousBackup {
     private static final long POLL_NANOS = MILLISECONDS.toNanos(250);
     private static final long FLUSH_NANOS_MAX = SECONDS.toNanos(3);
 
-    private final Parts parts;
+    final ReplicatedStore store;
+
+    /// Only its thread-safe methods are used.
+    final KvStore replica;
+
+    final TimeMarker time;
+    final long cluster;
+    final Archive archive;
+
+    /// The size at which an object is full.
+    final int objectBytes;
+
+    final ServiceRuntime runtime;
     private volatile BackupSettings settings;
     private volatile @Nullable TermBackup term;
 
-    /// What a backup is made from, and where it goes.
-    ///
-    /// @param replica only its thread-safe parts are used
-    /// @param objectBytes the size at which an object is full
-    public record Parts(
+    public ContinuousBackup(
+            BackupSettings settings,
             ReplicatedStore store,
             KvStore replica,
             TimeMarker time,
@@ -62,48 +71,20 @@ public final class ContinuousBackup {
             Archive archive,
             int objectBytes,
             ServiceRuntime runtime) {
-        long nanos() {
-            return runtime.scheduler().nanoTime();
-        }
-
-        /// The cluster's Unix time.
-        long millis() {
-            return time.clock().read().millis();
-        }
-
-        boolean leads(long term) {
-            var state = store.state();
-            return state.term() == term && state.member().equals(state.leader());
-        }
-
-        String newTimeline() {
-            return Archive.timelineName(cluster, runtime.random().nextLong());
-        }
-
-        Envelope.Builder envelope() {
-            return Envelope.newBuilder().setNonce(runtime.random().nextLong());
-        }
-
-        Sealed seal(
-                Timeline timeline,
-                Kind kind,
-                Contents.Builder contents,
-                LongFunction<ObjectName> names)
-                throws IOException {
-            return timeline.seal(kind, envelope(), contents.build(), names);
-        }
-    }
-
-    private ContinuousBackup(BackupSettings settings, Parts parts) {
         this.settings = settings;
-        this.parts = parts;
+        this.store = store;
+        this.replica = replica;
+        this.time = time;
+        this.cluster = cluster;
+        this.archive = archive;
+        this.objectBytes = objectBytes;
+        this.runtime = runtime;
     }
 
     /// Starts the backup, which runs until the scheduler shuts down.
-    public static ContinuousBackup start(BackupSettings settings, Parts parts) {
-        var backup = new ContinuousBackup(settings, parts);
-        parts.runtime.scheduler().repeat(backup::poll, POLL_NANOS);
-        return backup;
+    public ContinuousBackup start() {
+        runtime.scheduler().repeat(this::poll, POLL_NANOS);
+        return this;
     }
 
     /// Changes the interval and the retention, unless `changed` is for another location.
@@ -128,9 +109,7 @@ public final class ContinuousBackup {
         var current = term;
         return current == null
                 ? CompletableFuture.completedFuture(true)
-                : parts.runtime
-                        .scheduler()
-                        .completeOnTimeout(current.flush(), false, FLUSH_NANOS_MAX);
+                : runtime.scheduler().completeOnTimeout(current.flush(), false, FLUSH_NANOS_MAX);
     }
 
     /// Whether it holds a pin between uploads, as a leader normally does.
@@ -142,13 +121,43 @@ public final class ContinuousBackup {
     private void poll() {
         var current = term;
         if (current == null || !current.poll()) {
-            var latest = parts.store.state().term();
+            var latest = store.state().term();
             current =
-                    parts.leads(latest) && parts.store.hasCaughtUp()
-                            ? new TermBackup(parts, latest, () -> settings)
+                    leads(latest) && store.hasCaughtUp()
+                            ? new TermBackup(this, latest, () -> settings)
                             : null;
             term = current != null && current.poll() ? current : null;
         }
+    }
+
+    // ---- For the uploaders ----
+
+    long nanos() {
+        return runtime.scheduler().nanoTime();
+    }
+
+    /// The cluster's Unix time.
+    long millis() {
+        return time.clock().read().millis();
+    }
+
+    boolean leads(long term) {
+        var state = store.state();
+        return state.term() == term && state.member().equals(state.leader());
+    }
+
+    String newTimeline() {
+        return Archive.timelineName(cluster, runtime.random().nextLong());
+    }
+
+    Envelope.Builder envelope() {
+        return Envelope.newBuilder().setNonce(runtime.random().nextLong());
+    }
+
+    Sealed seal(
+            Timeline timeline, Kind kind, Contents.Builder contents, LongFunction<ObjectName> names)
+            throws IOException {
+        return timeline.seal(kind, envelope(), contents.build(), names);
     }
 
     /// The settings of the continuous backup.

@@ -12,7 +12,6 @@ import io.balsa.server.service.backup.BackupCheck.PacedScan;
 import io.balsa.server.service.backup.BackupLog.View;
 import io.balsa.server.service.backup.ContinuousBackup.BackupSettings;
 import io.balsa.server.service.backup.ContinuousBackup.BackupStatus;
-import io.balsa.server.service.backup.ContinuousBackup.Parts;
 import io.balsa.server.service.backup.format.BackupState;
 import io.balsa.server.service.request.FailureCauses;
 
@@ -38,7 +37,7 @@ final class TermBackup {
     private static final long RETRY_NANOS = SECONDS.toNanos(1);
     private static final long PIN_NANOS_MAX = MINUTES.toNanos(1);
 
-    private final Parts parts;
+    private final ContinuousBackup backup;
     private final long term;
     private final Supplier<BackupSettings> settings;
     private final long startNanos;
@@ -72,27 +71,27 @@ final class TermBackup {
     /// @param status without its age
     private record Known(@Nullable Long nanos, long behindMillis, BackupStatus status) {}
 
-    TermBackup(Parts parts, long term, Supplier<BackupSettings> settings) {
-        this.parts = parts;
+    TermBackup(ContinuousBackup backup, long term, Supplier<BackupSettings> settings) {
+        this.backup = backup;
         this.term = term;
         this.settings = settings;
-        this.startNanos = parts.nanos();
+        this.startNanos = backup.nanos();
         this.uploadedNanos = startNanos;
         this.earlyNanos = startNanos;
-        this.pin = new AtomicReference<>(parts.replica().pin());
+        this.pin = new AtomicReference<>(backup.replica.pin());
     }
 
     /// Starts what is due. Returns false if the term is over. Call it on the scheduler thread.
     boolean poll() {
-        var isLeading = parts.leads(term);
-        var now = parts.nanos();
+        var isLeading = backup.leads(term);
+        var now = backup.nanos();
         if (!isLeading
                 || now - uploadedNanos > settings.get().interval().toNanos() + PIN_NANOS_MAX) {
             replacePin(null);
         }
         if (isLeading && !isWorking && isUploadDue()) {
             isWorking = true;
-            parts.runtime().background().execute(this::work);
+            backup.runtime.background().execute(this::work);
         }
         return isLeading;
     }
@@ -101,9 +100,9 @@ final class TermBackup {
     private boolean isUploadDue() {
         var early = earlyNanos;
         return (early == null
-                        ? parts.nanos() - beganNanos >= settings.get().interval().toNanos()
-                        : parts.nanos() - early >= 0)
-                || parts.replica().auth().revision() != authRevision
+                        ? backup.nanos() - beganNanos >= settings.get().interval().toNanos()
+                        : backup.nanos() - early >= 0)
+                || backup.replica.auth().revision() != authRevision
                 || flush.get() != null;
     }
 
@@ -111,7 +110,7 @@ final class TermBackup {
     CompletableFuture<Boolean> flush() {
         var done = new CompletableFuture<Boolean>();
         flush.set(done);
-        return parts.leads(term) ? done : CompletableFuture.completedFuture(false);
+        return backup.leads(term) ? done : CompletableFuture.completedFuture(false);
     }
 
     boolean holdsPin() {
@@ -123,7 +122,7 @@ final class TermBackup {
         if (held != null) {
             held.close();
         }
-        if (next != null && !parts.leads(term)) {
+        if (next != null && !backup.leads(term)) {
             replacePin(null);
         }
     }
@@ -132,27 +131,27 @@ final class TermBackup {
     BackupStatus status() {
         var current = known;
         var since = current.nanos;
-        var age = Duration.ofNanos(parts.nanos() - (since == null ? startNanos : since));
-        var behind = Duration.ofMillis(parts.millis() - current.behindMillis);
+        var age = Duration.ofNanos(backup.nanos() - (since == null ? startNanos : since));
+        var behind = Duration.ofMillis(backup.millis() - current.behindMillis);
         var isOlder = since == null && current.behindMillis != 0 && behind.compareTo(age) > 0;
         return current.status.withAge(isOlder ? behind : age);
     }
 
     private void work() {
-        try (var _ = parts.replica().pin()) {
+        try (var _ = backup.replica.pin()) {
             try {
                 maintain(upload());
             } catch (ForkException _) {
                 requireNonNull(timeline).leave(settings.get().retention());
                 isCurrent = false;
-                earlyNanos = parts.nanos();
+                earlyNanos = backup.nanos();
             } finally {
                 publish();
             }
             recordWhetherBehind();
             onSuccess(CHECK);
         } catch (IOException | RuntimeException failure) {
-            if (parts.leads(term) && (isCurrent || !(failure instanceof IOException))) {
+            if (backup.leads(term) && (isCurrent || !(failure instanceof IOException))) {
                 onFailure(CHECK, failure);
             }
         } finally {
@@ -163,10 +162,10 @@ final class TermBackup {
     /// Returns the state that the backup ends with; null after a failure.
     private @Nullable View upload() {
         var waiting = flush.getAndSet(null);
-        beganNanos = parts.nanos();
-        authRevision = parts.replica().auth().revision();
+        beganNanos = backup.nanos();
+        authRevision = backup.replica.auth().revision();
         earlyNanos = null;
-        var next = parts.replica().pin();
+        var next = backup.replica.pin();
         try {
             var view = connect().catchUp();
             replacePin(next);
@@ -178,8 +177,8 @@ final class TermBackup {
             return view;
         } catch (IOException | CompletionException | ValueUnavailableException failure) {
             isCurrent = false;
-            earlyNanos = parts.nanos() + RETRY_NANOS;
-            if (parts.leads(term)) {
+            earlyNanos = backup.nanos() + RETRY_NANOS;
+            if (backup.leads(term)) {
                 onFailure(UPLOAD, failure);
             }
             return null;
@@ -196,18 +195,18 @@ final class TermBackup {
 
     private TimelineBackup connect() throws IOException {
         if (log == null) {
-            log = new BackupLog(parts, term);
+            log = new BackupLog(backup, term);
             publish();
         }
-        var destination = parts.archive().keys().fingerprint(settings.get().location().url());
+        var destination = backup.archive.keys().fingerprint(settings.get().location().url());
         log.update(state -> {
             if (state.getDestination() != destination) {
                 state.setDestination(destination).clearCheckpoint().clearOldest();
             }
-            return state.getTimeline().isEmpty() ? state.setTimeline(parts.newTimeline()) : state;
+            return state.getTimeline().isEmpty() ? state.setTimeline(backup.newTimeline()) : state;
         });
         if (timeline == null || !timeline.name().equals(log.state().getTimeline())) {
-            timeline = new TimelineBackup(parts, log);
+            timeline = new TimelineBackup(backup, log);
             recordWhetherBehind();
         }
         return timeline;
@@ -222,7 +221,7 @@ final class TermBackup {
         recordWhetherBehind();
         try {
             if (view != null && current.isCheckpointDue(settings.get())) {
-                var scan = new PacedScan("a checkpoint", parts.runtime(), () -> !parts.leads(term));
+                var scan = new PacedScan("a checkpoint", backup.runtime, () -> !backup.leads(term));
                 current.checkpoint(
                         view,
                         (step, part) -> {
@@ -243,7 +242,7 @@ final class TermBackup {
     /// So that elections do not hide an outage.
     private void recordWhetherBehind() {
         var isBehind = !isCurrent || timeline == null || !timeline.isRestorable();
-        var since = parts.millis() - status().age().toMillis();
+        var since = backup.millis() - status().age().toMillis();
         requireNonNull(log)
                 .update(state ->
                         state.setBehindUnixMs(

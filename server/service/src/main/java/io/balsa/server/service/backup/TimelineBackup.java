@@ -7,7 +7,6 @@ import io.balsa.server.service.backup.BackupCheck.CheckSchedule;
 import io.balsa.server.service.backup.BackupCheck.CheckSchedule.Item;
 import io.balsa.server.service.backup.BackupLog.View;
 import io.balsa.server.service.backup.ContinuousBackup.BackupSettings;
-import io.balsa.server.service.backup.ContinuousBackup.Parts;
 import io.balsa.server.service.backup.archive.Keyring;
 import io.balsa.server.service.backup.archive.ObjectName;
 import io.balsa.server.service.backup.archive.Timeline;
@@ -46,7 +45,7 @@ final class TimelineBackup {
     /// For how long a notice is reported as a problem.
     private static final Duration ALARM_PERIOD = Duration.ofDays(1);
 
-    private final Parts parts;
+    private final ContinuousBackup backup;
     private final BackupLog log;
     private final Timeline timeline;
     private final CheckSchedule schedule = new CheckSchedule();
@@ -59,16 +58,18 @@ final class TimelineBackup {
     private long lastGap;
     private long inspectionDueNanos;
 
-    TimelineBackup(Parts parts, BackupLog log) {
-        this.parts = parts;
+    TimelineBackup(ContinuousBackup backup, BackupLog log) {
+        this.backup = backup;
         this.log = log;
-        this.timeline = parts.archive().timeline(log.state().getTimeline());
-        this.changes = new ChangeUploader(parts, log, timeline);
+        this.timeline = backup.archive.timeline(log.state().getTimeline());
+        this.changes = new ChangeUploader(backup, log, timeline);
         this.checkpoints =
                 new CheckpointUploader(
-                        parts, timeline, (values, millis) -> schedule.add(Item.of(values), millis));
-        this.check = new BackupCheck(parts, log, timeline, changes, checkpoints, schedule);
-        this.inspectionDueNanos = parts.nanos();
+                        backup,
+                        timeline,
+                        (values, millis) -> schedule.add(Item.of(values), millis));
+        this.check = new BackupCheck(backup, log, timeline, changes, checkpoints, schedule);
+        this.inspectionDueNanos = backup.nanos();
     }
 
     String name() {
@@ -85,7 +86,7 @@ final class TimelineBackup {
     }
 
     List<Notice> alarms() {
-        var since = parts.millis() - ALARM_PERIOD.toMillis();
+        var since = backup.millis() - ALARM_PERIOD.toMillis();
         return check.notices().stream().filter(notice -> notice.millis() > since).toList();
     }
 
@@ -114,10 +115,10 @@ final class TimelineBackup {
         if (last == null || log.oldest() == null) {
             return true;
         }
-        var age = Duration.ofMillis(parts.millis() - last.millis()).abs();
+        var age = Duration.ofMillis(backup.millis() - last.millis()).abs();
         var isOld =
                 age.compareTo(CHECKPOINT_INTERVAL) >= 0 || age.compareTo(settings.retention()) >= 0;
-        var bytesMax = Math.max(liveBytes, (long) CHECKPOINT_OBJECTS_MIN * parts.objectBytes());
+        var bytesMax = Math.max(liveBytes, (long) CHECKPOINT_OBJECTS_MIN * backup.objectBytes);
         return last.number() < log.latest().number() && (isOld || bytesSinceCheckpoint >= bytesMax);
     }
 
@@ -141,7 +142,7 @@ final class TimelineBackup {
         if (check.gaps() != gaps || lastGap > end.number()) {
             return;
         }
-        var millis = parts.millis();
+        var millis = backup.millis();
         var name = checkpoints.upload(end.with(end.id(), base.id()), view, values);
         var named = values.stream().map(Item::of).collect(toSet());
         schedule.retain(item ->
@@ -150,7 +151,7 @@ final class TimelineBackup {
                         : named.contains(item));
         schedule.add(Item.of(Kind.CHECKPOINTS, name), millis);
         bytesSinceCheckpoint -= bytes;
-        inspectionDueNanos = parts.nanos();
+        inspectionDueNanos = backup.nanos();
         log.update(state ->
                 state.setCheckpoint(name.toString())
                         .setOldest(
@@ -168,20 +169,20 @@ final class TimelineBackup {
         if (!isRestorable()) {
             return;
         }
-        if (parts.nanos() - inspectionDueNanos >= 0) {
+        if (backup.nanos() - inspectionDueNanos >= 0) {
             log.update(state -> state.setCheckedUnixMs(schedule.checkedMillis()));
             var all = timeline.list(Kind.CHECKPOINTS, 0, Long.MAX_VALUE).names();
-            expire(all, parts.time().clock().cutoffMillis(settings.retention()));
+            expire(all, backup.time.clock().cutoffMillis(settings.retention()));
             check.chooseOlder(all);
             check.auditSoon();
-            inspectionDueNanos = parts.nanos() + period.toNanos();
+            inspectionDueNanos = backup.nanos() + period.toNanos();
         }
         check.step(period.toMillis());
     }
 
     /// The history before a fork is also that of the other writer.
     private void expire(List<ObjectName> all, long cutoffMillis) throws IOException {
-        var now = parts.millis();
+        var now = backup.millis();
         if (check.notices().stream().allMatch(notice -> notice.keepUntilMillis() < now)) {
             var needed = schedule.all(Kind.VALUES).stream().map(Item::name).toList();
             new BackupExpiry(new Timeline(timeline.store(), Keyring.NONE, name()), log)
@@ -205,10 +206,10 @@ final class TimelineBackup {
     /// Leaves the timeline to the other writer, and tells both of the other.
     void leave(Duration retention) throws IOException {
         log.confirmLeadership();
-        var next = parts.newTimeline();
-        var now = parts.millis();
+        var next = backup.newTimeline();
+        var now = backup.millis();
         timeline.put(new Notice(now, now + retention.toMillis(), Notice.Event.FORK, next));
-        parts.archive().timeline(next).put(new Notice(now, 0, Notice.Event.FORK, name()));
+        backup.archive.timeline(next).put(new Notice(now, 0, Notice.Event.FORK, name()));
         LOG.warn(
                 "a copy of this cluster, or another writer, has added to the"
                         + " backup's timeline {}; continuing in {}",

@@ -305,16 +305,16 @@ public final class Member implements AutoCloseable {
         if (configured == null || destination == null) {
             return null;
         }
-        return ContinuousBackup.start(
-                configured,
-                new ContinuousBackup.Parts(
+        return new ContinuousBackup(
+                        configured,
                         store,
                         replica,
                         time,
                         environment.cluster(),
                         destination,
                         environment.tuning().backupObjectBytes(),
-                        environment.runtime()));
+                        environment.runtime())
+                .start();
     }
 
     // ---- Life cycle ----

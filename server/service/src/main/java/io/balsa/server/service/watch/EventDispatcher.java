@@ -79,17 +79,20 @@ final class EventDispatcher {
     private int watchersLeft;
     private int groupsLeft;
 
-    /// What the dispatchers of all owners share.
-    record Shared(KeyChangeLog log, EventEncoder encoder, DiskReads disk, RandomGenerator random) {}
-
     /// @param hub runs a task as a request of the owner; any thread may call it
-    EventDispatcher(Shared shared, JobStack jobs, Executor hub) {
-        this.log = shared.log;
-        this.encoder = shared.encoder;
-        this.disk = shared.disk;
+    EventDispatcher(
+            KeyChangeLog log,
+            EventEncoder encoder,
+            DiskReads disk,
+            RandomGenerator random,
+            JobStack jobs,
+            Executor hub) {
+        this.log = log;
+        this.encoder = encoder;
+        this.disk = disk;
         this.hub = hub;
         this.jobs = jobs;
-        this.random = shared.random;
+        this.random = random;
         this.upToDate = new WatcherGroup(log.lastRevision() + 1, random);
     }
 

@@ -209,8 +209,7 @@ public final class WatchHub implements AutoCloseable {
     private WatchOwner retain(Object principal, @Nullable WatchOwner known) {
         var owner = known;
         if (owner == null) {
-            var shared = new EventDispatcher.Shared(log, this::encode, disk, random);
-            owner = new WatchOwner(principal, shared, this::submit);
+            owner = new WatchOwner(principal, log, this::encode, disk, random, this::submit);
         }
         owner.streams++;
         return owner;

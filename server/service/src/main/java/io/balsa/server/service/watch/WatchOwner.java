@@ -15,8 +15,10 @@ import io.balsa.server.service.memory.Ledger.Account;
 import io.balsa.server.service.memory.Ledger.Classification;
 import io.balsa.server.service.memory.Ledger.Classification.Reserve;
 import io.balsa.server.service.memory.Reservation;
+import io.balsa.server.service.watch.EventBatch.DiskReads;
 import io.balsa.server.service.watch.EventDispatcher.JobStack;
 import io.balsa.server.service.watch.EventDispatcher.JobStack.Job;
+import io.balsa.server.service.watch.WatchEvent.EventEncoder;
 import io.balsa.server.service.watch.WatchHub.WatchLimits;
 import io.balsa.server.service.watch.WatchStream.WatchOptions;
 
@@ -73,9 +75,17 @@ final class WatchOwner {
     private int streamsLeft;
 
     /// @param hub queues a request of an owner, and wakes the hub
-    WatchOwner(Object principal, EventDispatcher.Shared shared, BiConsumer<WatchOwner, Job> hub) {
+    WatchOwner(
+            Object principal,
+            KeyChangeLog log,
+            EventEncoder encoder,
+            DiskReads disk,
+            RandomGenerator random,
+            BiConsumer<WatchOwner, Job> hub) {
         this.principal = principal;
-        this.dispatcher = new EventDispatcher(shared, jobs, task -> hub.accept(this, once(task)));
+        this.dispatcher =
+                new EventDispatcher(
+                        log, encoder, disk, random, jobs, task -> hub.accept(this, once(task)));
     }
 
     /// Queues a request. May be called from any thread.
