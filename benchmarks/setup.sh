@@ -71,7 +71,7 @@ build_peer() {
   rm -rf "$to/classes" && mkdir -p "$to/classes/META-INF/services"
   "$jdk/bin/javac" -nowarn -proc:none -d "$to/classes" -cp "$to/*:$classpath" "$here/peers/$1"/*.java \
     2> >(grep -v '^Note:' >&2)
-  echo "$3" >"$to/classes/META-INF/services/io.balsa.benchmarks.group.$2"
+  echo "$3" >"$to/classes/META-INF/services/io.balsa.benchmarks.group.contender.$2"
   peers+=("path.$1=$to/classes:$to/*:$classpath")
 }
 

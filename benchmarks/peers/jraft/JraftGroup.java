@@ -9,8 +9,8 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.option.NodeOptions;
 
-import io.balsa.benchmarks.group.Contender;
-import io.balsa.benchmarks.group.KeyValueTable;
+import io.balsa.benchmarks.group.contender.Contender;
+import io.balsa.benchmarks.group.contender.KeyValueTable;
 
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -5,7 +5,7 @@ import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
 
-import io.balsa.benchmarks.group.HostContender;
+import io.balsa.benchmarks.group.contender.HostContender;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

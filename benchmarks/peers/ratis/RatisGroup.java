@@ -1,5 +1,5 @@
-import io.balsa.benchmarks.group.Contender;
-import io.balsa.benchmarks.group.KeyValueTable;
+import io.balsa.benchmarks.group.contender.Contender;
+import io.balsa.benchmarks.group.contender.KeyValueTable;
 
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;

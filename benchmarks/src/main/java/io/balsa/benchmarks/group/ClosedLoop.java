@@ -1,5 +1,7 @@
 package io.balsa.benchmarks.group;
 
+import io.balsa.benchmarks.group.contender.Contender;
+
 import org.HdrHistogram.AtomicHistogram;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;

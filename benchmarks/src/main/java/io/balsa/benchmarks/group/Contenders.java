@@ -6,6 +6,8 @@ import io.balsa.benchmarks.group.balsa.BalsaOverSockets;
 import io.balsa.benchmarks.group.balsa.TransportKind;
 import io.balsa.benchmarks.group.bare.BareInMemory;
 import io.balsa.benchmarks.group.bare.BarePipeline;
+import io.balsa.benchmarks.group.contender.Contender;
+import io.balsa.benchmarks.group.contender.HostContender;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,8 @@ package io.balsa.benchmarks.group;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.benchmarks.group.contender.Contender;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

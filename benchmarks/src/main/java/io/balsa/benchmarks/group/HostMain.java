@@ -5,7 +5,9 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 
-import io.balsa.benchmarks.group.HostContender.Replica;
+import io.balsa.benchmarks.group.contender.Contender;
+import io.balsa.benchmarks.group.contender.HostContender;
+import io.balsa.benchmarks.group.contender.HostContender.Replica;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.balsa.benchmarks.group.balsa;
 
-import io.balsa.benchmarks.group.HostContender;
+import io.balsa.benchmarks.group.contender.HostContender;
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.RaftMember;
 import io.balsa.raft.RaftNode;

@@ -1,6 +1,6 @@
 package io.balsa.benchmarks.group.balsa;
 
-import io.balsa.benchmarks.group.Contender;
+import io.balsa.benchmarks.group.contender.Contender;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.runtime.ExecutorRuntime;

@@ -2,8 +2,8 @@ package io.balsa.benchmarks.group.balsa;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.benchmarks.group.Contender;
-import io.balsa.benchmarks.group.KeyValueTable;
+import io.balsa.benchmarks.group.contender.Contender;
+import io.balsa.benchmarks.group.contender.KeyValueTable;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.segment.SegmentedLog;

@@ -1,6 +1,6 @@
 package io.balsa.benchmarks.group.balsa;
 
-import io.balsa.benchmarks.group.Contender;
+import io.balsa.benchmarks.group.contender.Contender;
 import io.balsa.raft.RequestOptions;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.core.Timing;

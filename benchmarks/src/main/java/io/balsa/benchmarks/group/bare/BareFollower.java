@@ -1,6 +1,6 @@
 package io.balsa.benchmarks.group.bare;
 
-import io.balsa.benchmarks.group.KeyValueTable;
+import io.balsa.benchmarks.group.contender.KeyValueTable;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.balsa.benchmarks.group.bare;
 
-import io.balsa.benchmarks.group.Contender;
+import io.balsa.benchmarks.group.contender.Contender;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.balsa.benchmarks.group.bare;
 
-import io.balsa.benchmarks.group.Contender;
-import io.balsa.benchmarks.group.KeyValueTable;
+import io.balsa.benchmarks.group.contender.Contender;
+import io.balsa.benchmarks.group.contender.KeyValueTable;
 
 import org.jspecify.annotations.Nullable;
 

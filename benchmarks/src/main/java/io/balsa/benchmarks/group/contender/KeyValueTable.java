@@ -1,4 +1,4 @@
-package io.balsa.benchmarks.group;
+package io.balsa.benchmarks.group.contender;
 
 import java.nio.ByteBuffer;
 import java.util.HashMap;
