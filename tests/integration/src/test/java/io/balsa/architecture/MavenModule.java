@@ -129,7 +129,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                                     "raft/testkit",
                                     "server/service",
                                     "server/app"),
-                            with("org.junit.jupiter..")),
+                            with("io.grpc..", "org.junit.jupiter..")),
                     module(
                             "client",
                             "io.balsa.client..",
