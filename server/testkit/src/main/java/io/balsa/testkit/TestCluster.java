@@ -41,9 +41,10 @@ public class TestCluster implements AfterEachCallback {
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
-    /// A single-member cluster that has elected itself and applied its first entry.
+    /// A single-member cluster that has elected itself and applied its first entry. Its address,
+    /// and so its id, differs from that of any other.
     public Server alone() throws Exception {
-        return alone(Map.of());
+        return alone(Map.of("node.listen_addr", unusedEndpoint()));
     }
 
     /// A single-member cluster with additional settings.
