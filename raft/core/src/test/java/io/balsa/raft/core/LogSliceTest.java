@@ -34,5 +34,9 @@ class LogSliceTest {
 
         assertThat(slice.firstIndex()).isEqualTo(6);
         assertThat(slice.length()).isEqualTo(2);
+        assertThat(slice.termAt(5)).isEqualTo(2);
+        assertThat(slice.termAt(7)).isEqualTo(3);
+        assertThatThrownBy(() -> slice.termAt(4)).hasMessageContaining("within its slice");
+        assertThatThrownBy(() -> slice.termAt(8)).hasMessageContaining("within its slice");
     }
 }

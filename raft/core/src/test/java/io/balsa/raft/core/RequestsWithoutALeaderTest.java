@@ -12,14 +12,20 @@ import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.EntryId;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks what a member does with requests that it can neither serve nor forward.
 class RequestsWithoutALeaderTest {
     private final LoneMember member = new LoneMember(new Ballot(2, null), 1);
 
-    @Test
-    void rejectsProposalsAndReads() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rejectsProposalsAndReads(boolean isCandidate) {
         var reason = new Rejection.NotLeader(null);
+        if (isCandidate) {
+            member.campaign();
+        }
 
         member.propose(1);
         member.step(new Event.ReadRequested(5, false));
