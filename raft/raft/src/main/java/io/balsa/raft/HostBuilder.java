@@ -77,6 +77,28 @@ public abstract sealed class HostBuilder<B extends HostBuilder<B>>
 
     abstract B self();
 
+    /// Opens something and its resources, which are closed if that fails.
+    interface Opening<T> {
+        T open(OpenResources resources) throws IOException;
+    }
+
+    /// The caller's interrupt is put off, because it would close files, and a callback would clear
+    /// it.
+    static <T> T opened(Opening<T> opening) throws IOException {
+        var wasInterrupted = Thread.interrupted();
+        var resources = new OpenResources();
+        try {
+            return opening.open(resources);
+        } catch (IOException | RuntimeException | Error failure) {
+            resources.close();
+            throw failure;
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
     // ---- Identity ----
 
     /// The id of this member or host: positive, and for a host below 1,000,000. Never reuse the id

@@ -103,13 +103,7 @@ public final class RaftHostBuilder<R> extends HostBuilder<RaftHostBuilder<R>> {
     /// @throws IOException if the data directory or the port cannot be used; the message says why
     /// @throws IllegalStateException if a required setting is missing
     public RaftHost<R> open() throws IOException {
-        var resources = new OpenResources();
-        try {
-            return open(ReplicaIds.checkHost(requireId()), resources);
-        } catch (IOException | RuntimeException | Error failure) {
-            resources.close();
-            throw failure;
-        }
+        return opened(resources -> open(ReplicaIds.checkHost(requireId()), resources));
     }
 
     private RaftHost<R> open(MemberId self, OpenResources resources) throws IOException {

@@ -112,7 +112,10 @@ public final class RaftMemberBuilder<R> extends HostBuilder<RaftMemberBuilder<R>
     ///   Nothing stays open, and an empty directory stays unclaimed
     /// @throws IllegalStateException if a required setting is missing
     public RaftMember<R> start() throws IOException {
-        var resources = new OpenResources();
+        return opened(this::start);
+    }
+
+    private RaftMember<R> start(OpenResources resources) throws IOException {
         // These belong to the member once it runs.
         try (var untilStarted = new OpenResources()) {
             var node = start(requireId(), resources, untilStarted);
@@ -122,9 +125,6 @@ public final class RaftMemberBuilder<R> extends HostBuilder<RaftMemberBuilder<R>
                 resources.close();
             }
             return node;
-        } catch (IOException | RuntimeException | Error failure) {
-            resources.close();
-            throw failure;
         }
     }
 

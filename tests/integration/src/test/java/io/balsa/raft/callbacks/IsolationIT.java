@@ -167,7 +167,20 @@ class IsolationIT {
         }
     }
 
-    /// The groups remember as much as their share of the host's memory holds.
+    @Test
+    void anInterruptedThreadOpensAndKeepsItsInterrupt() throws IOException {
+        Thread.currentThread().interrupt();
+        try (var _ = member(new Counters.WithSnapshots(Fault.none())).start()) {
+            assertThat(Thread.interrupted()).as("after a member's start").isTrue();
+        }
+
+        Thread.currentThread().interrupt();
+        try (var host = host(_ -> new Counters.WithSnapshots(Fault.none()))) {
+            assertThat(Thread.interrupted()).as("after a host's").isTrue();
+            assertThat(host.create(new GroupId(1), ALONE)).succeedsWithin(TIMEOUT);
+        }
+    }
+
     @Test
     void aClosedHostRunsNoCallbackOnTheCallersThread() throws IOException {
         var host = host(_ -> new Counters.WithSnapshots(Fault.none()));
@@ -183,6 +196,7 @@ class IsolationIT {
         assertThat(listener).succeedsWithin(TIMEOUT).isNotEqualTo(Thread.currentThread());
     }
 
+    /// The groups remember as much as their share of the host's memory holds.
     @Test
     void theHostBoundsTheSessionsOfItsGroups() throws IOException {
         try (var host =
