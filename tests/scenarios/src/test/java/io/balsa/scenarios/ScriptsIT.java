@@ -100,7 +100,7 @@ class ScriptsIT {
 
     @Test
     void aFailedCheckPrintsTheLogsAndFailsTheScript() throws Exception {
-        var tooSmall = List.of("--set", "internal.value_bytes_max=1");
+        var tooSmall = List.of("--set", "limits.store_bytes_max=1");
         try (var script = Script.start("test-cluster.sh", directory, Map.of(), tooSmall)) {
             var result = script.awaitExit();
 

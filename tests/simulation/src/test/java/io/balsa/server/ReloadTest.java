@@ -98,18 +98,11 @@ class ReloadTest {
         scan.addSuccessBuilder().getRequestPutBuilder().setKey(copyFromUtf8("z"));
         var kv = KVGrpc.newBlockingStub(members.channel(server));
 
-        reload(
-                server,
-                Map.of(
-                        "internal.value_bytes_max", "100",
-                        "limits.txn_keys_max", "2"));
-
-        assertThatThrownBy(() -> client.put("key", VALUE)).hasMessageContaining("too large");
+        reload(server, Map.of("limits.txn_keys_max", "2"));
 
         assertThatThrownBy(() -> kv.txn(scan.build())).hasMessageContaining("keys");
 
         reload(server, Map.of());
-        client.put("key", VALUE);
         var _ = kv.txn(scan.build());
     }
 

@@ -264,16 +264,13 @@ public record ServerConfig(
 
     /// What the member's services are told.
     public MemberSettings member() {
-        var request = get(Settings.REQUEST_BYTES_MAX);
         var indexBytes = get(Settings.INDEX_BYTES_MAX);
         var tls = security.clients;
         // A transfer takes a few round trips, and the core gives up after an election timeout.
         var transferNanos = Math.min(nanos(Settings.ELECTION_TIMEOUT_MAX), TRANSFER_MAX.toNanos());
         return new MemberSettings(
                 new KvLimits(
-                        request,
-                        requireNonNullElse(find(Settings.KEY_BYTES_MAX), request),
-                        requireNonNullElse(find(Settings.VALUE_BYTES_MAX), request),
+                        get(Settings.REQUEST_BYTES_MAX),
                         get(Settings.TXN_OPERATIONS_MAX),
                         new WorkLimits(get(Settings.TXN_KEYS_MAX))),
                 new WatchLimits(get(Settings.WATCHES_MAX), nanos(Settings.WATCH_PROGRESS_INTERVAL)),

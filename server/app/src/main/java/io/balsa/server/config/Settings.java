@@ -885,10 +885,6 @@ public final class Settings {
             internal("file_bytes", integer(1, 1 << 30)).or(StoreOptions.DEFAULT.fileBytes());
     public static final Setting<Duration> SCRUB_INTERVAL =
             internal("scrub_interval_secs", SECONDS_OR_NEVER).or(86_400);
-    public static final Setting<Integer> KEY_BYTES_MAX =
-            internal("key_bytes_max", COUNT).reloadable();
-    public static final Setting<Integer> VALUE_BYTES_MAX =
-            internal("value_bytes_max", COUNT).reloadable();
     public static final Setting<Integer> READS_MAX =
             internal("reads_max", COUNT).or(NodeLimits.DEFAULT.readsMax());
     public static final Setting<Integer> WATCHES_MAX =

@@ -73,8 +73,7 @@ class ConfigReaderTest {
                                 new Address("10.0.0.1", 2379)),
                         new ServerConfig.Peer(MemberId.of(3), new Address("10.0.0.3", 2380), null));
         assertThat(config.get(Settings.REQUEST_BYTES_MAX)).isEqualTo(1000);
-        assertThat(config.member().requests().keyBytesMax()).isEqualTo(1000);
-        assertThat(config.member().requests().valueBytesMax()).isEqualTo(1000);
+        assertThat(config.member().requests().requestBytesMax()).isEqualTo(1000);
     }
 
     @Test

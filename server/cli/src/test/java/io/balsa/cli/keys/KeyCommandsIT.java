@@ -171,7 +171,7 @@ class KeyCommandsIT {
         assertThat(nameless.err()).isEqualTo("balsa: KEY is empty: a key has at least one byte\n");
         var tooLarge = run("put", "k", "x".repeat(2_000_000));
         assertThat(tooLarge.exitCode()).isOne();
-        assertThat(tooLarge.err()).contains(endpoint, "2000000 bytes", "the limit is 1572864");
+        assertThat(tooLarge.err()).contains(endpoint, "limits.request_bytes_max is 1572864");
     }
 
     @Test

@@ -136,7 +136,7 @@ class ServeIT {
         var file = Files.writeString(directory.resolve("balsa.toml"), "");
         try (var member = alone("a", "--config", file.toString())) {
             var client = member.await("clients at ([^ ,]+)").group(1);
-            var valid = "internal.value_bytes_max = 3\ninternal.http_head_bytes_max = 1000\n";
+            var valid = "limits.txn_operations_max = 3\ninternal.http_head_bytes_max = 1000\n";
 
             Files.writeString(file, valid + "logging.level = 'loud'");
             member.sendSighup();
@@ -146,10 +146,10 @@ class ServeIT {
 
             Files.writeString(file, valid + "logging.audit = 'changes'\nraft.priority = 7");
             member.sendSighup();
-            member.await("reloaded the configuration: .*internal.value_bytes_max: .+ -> 3");
+            member.await("reloaded the configuration: .*limits.txn_operations_max: .+ -> 3");
             member.await("need a restart: raft.priority: 100 -> 7$");
-            assertThat(CliRunner.run("put", "-e", client, "key", "value").exitCode()).isOne();
-            member.await("audit.*the limit is 3");
+            assertThat(CliRunner.run("put", "-e", client, "key", "value").exitCode()).isZero();
+            member.await("audit.*key");
             assertThat(statusForLargeHeaders(client)).isEqualTo(431);
         }
     }

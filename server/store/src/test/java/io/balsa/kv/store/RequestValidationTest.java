@@ -24,7 +24,7 @@ import java.util.List;
 
 class RequestValidationTest {
     private static final RequestValidation SMALL =
-            new RequestValidation(new KvLimits(100, 20, 50, 4, WorkLimits.DEFAULT));
+            new RequestValidation(new KvLimits(100, 4, WorkLimits.DEFAULT));
 
     @Test
     void acceptsValidRequests() {
@@ -49,19 +49,13 @@ class RequestValidationTest {
     }
 
     @Test
-    void aKeyMayHaveTheLimitAndNoByteMore() {
-        assertThat(problem(put("k".repeat(20)))).isNull();
-        assertThat(problem(put("k".repeat(21)))).isEqualTo(Problem.REQUEST_TOO_LARGE);
-        assertThat(problem(delete("a", "b".repeat(21)))).isEqualTo(Problem.REQUEST_TOO_LARGE);
-        assertThat(problem(txn(put("k".repeat(21))))).isEqualTo(Problem.REQUEST_TOO_LARGE);
-        assertThat(SMALL.problem(RangeQuery.of(KeyRange.of(Bytes.of("k".repeat(21))))))
-                .contains(Problem.REQUEST_TOO_LARGE);
-    }
+    void aCommandMayHaveTheLimitAndNoByteMore() {
+        var bytes = (int) CommandFormat.size(put("k", "v"), null);
+        var exact = new RequestValidation(new KvLimits(bytes, 4, WorkLimits.DEFAULT));
 
-    @Test
-    void aValueMayHaveTheLimitAndNoByteMore() {
-        assertThat(problem(put("k", "v".repeat(50)))).isNull();
-        assertThat(problem(put("k", "v".repeat(51)))).isEqualTo(Problem.REQUEST_TOO_LARGE);
+        assertThat(exact.problem(put("k", "v"), null)).isEmpty();
+        assertThat(exact.problem(put("k", "vv"), null)).contains(Problem.REQUEST_TOO_LARGE);
+        assertThat(problem(delete("a", "b".repeat(100)))).isEqualTo(Problem.REQUEST_TOO_LARGE);
     }
 
     @Test

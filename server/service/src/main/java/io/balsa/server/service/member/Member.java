@@ -365,8 +365,6 @@ public final class Member implements AutoCloseable {
                 new RequestValidation(
                         new KvLimits(
                                 settings.requests().requestBytesMax(),
-                                limits.keyBytesMax(),
-                                limits.valueBytesMax(),
                                 limits.operationsMax(),
                                 limits.work()));
         store.reload(

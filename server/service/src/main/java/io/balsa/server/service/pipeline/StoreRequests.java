@@ -3,7 +3,6 @@ package io.balsa.server.service.pipeline;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.kv.store.RequestValidation;
-import io.balsa.kv.store.RequestValidation.SizeViolation;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.CommandRules;
@@ -26,7 +25,6 @@ import io.balsa.server.service.store.StoreResult;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Creates store requests for all APIs: validates them, and determines their required permissions
@@ -49,10 +47,9 @@ public record StoreRequests(
 
     /// A range query or a read-only transaction.
     public Request<StoreResult> read(Operation query, Consistency consistency) {
-        var validation = rules.get();
-        var problem = validation.problem(query);
+        var problem = rules.get().problem(query);
         if (problem.isPresent()) {
-            return invalid(Access.READ, problem.get(), () -> validation.sizeViolation(query));
+            return invalid(Access.READ, RequestFailure.of(problem.get()));
         }
         var request = request(query, Access.READ, call -> store.read(call, query, consistency));
         return keys(query) <= FEW_KEYS
@@ -64,10 +61,9 @@ public record StoreRequests(
     /// The changes of a key since the last compaction.
     public Request<StoreResult> history(Bytes key, int changesMax, Consistency consistency) {
         var query = RangeQuery.of(KeyRange.of(key));
-        var validation = rules.get();
-        var problem = validation.problem(query);
+        var problem = rules.get().problem(query);
         return problem.isPresent()
-                ? invalid(Access.READ, problem.get(), () -> validation.sizeViolation(query))
+                ? invalid(Access.READ, RequestFailure.of(problem.get()))
                 : request(
                                 query,
                                 Access.READ,
@@ -95,14 +91,18 @@ public record StoreRequests(
         var access = operation instanceof Operation.DeleteRange ? Access.DELETE : Access.WRITE;
         var validation = rules.get();
         var problem = validation.problem(operation, serial);
+        var size = CommandFormat.size(operation, serial);
         if (problem.isPresent()) {
             return invalid(
-                    access, problem.get(), () -> validation.sizeViolation(operation, serial));
+                    access,
+                    problem.get() == Problem.REQUEST_TOO_LARGE
+                            ? RequestFailure.tooLarge(size, validation.limits().requestBytesMax())
+                            : RequestFailure.of(problem.get()));
         }
         var request = request(operation, access, action);
         var keys = keys(operation);
         var stored = Math.min(storedValues(operation), STORED_VALUES_MAX);
-        var bytes = CommandFormat.size(operation, serial) + stored * STORED_VALUE_BYTES;
+        var bytes = size + stored * STORED_VALUE_BYTES;
         return keys <= FEW_KEYS
                 ? request.withCost(WorkClass.WRITE, WorkClass.units(bytes) + keys / 2)
                 : request.withCost(
@@ -123,16 +123,8 @@ public record StoreRequests(
                                         (_, failure) -> listener.onEnd(access, failure == null)));
     }
 
-    /// Does not retain the operation, which may be huge. If it is too large, the error names the
-    /// limit.
-    private Request<StoreResult> invalid(
-            Access access, Problem problem, Supplier<Optional<SizeViolation>> size) {
-        var violation =
-                problem == Problem.REQUEST_TOO_LARGE ? size.get() : Optional.<SizeViolation>empty();
-        var failure =
-                violation.isPresent()
-                        ? RequestFailure.tooLarge(problem, violation.get())
-                        : RequestFailure.of(problem);
+    /// Does not retain the operation, which may be huge.
+    private Request<StoreResult> invalid(Access access, RequestFailure failure) {
         return Request.of(_ -> {
             listener.onEnd(access, false);
             throw failure;

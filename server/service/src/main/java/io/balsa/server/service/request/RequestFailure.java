@@ -1,6 +1,5 @@
 package io.balsa.server.service.request;
 
-import io.balsa.kv.store.RequestValidation.SizeViolation;
 import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.ValueUnavailableException;
@@ -10,8 +9,6 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
-
-import java.util.Locale;
 
 /// Why a request failed, in any API. The message says what to do. Check [#mayHaveBeenApplied]
 /// before retrying a write.
@@ -98,20 +95,10 @@ public final class RequestFailure extends Exception {
     }
 
     /// A failure that names the configuration key of the exceeded limit.
-    public static RequestFailure tooLarge(Problem problem, SizeViolation sizeViolation) {
-        var part = sizeViolation.part().name().toLowerCase(Locale.ROOT);
+    public static RequestFailure tooLarge(long bytes, long bytesMax) {
         var message =
-                "%s: %s %d bytes, %s is %d"
-                        .formatted(
-                                problem.message(),
-                                sizeViolation.part() == SizeViolation.Part.REQUEST
-                                        ? "it has"
-                                        : "a %s has".formatted(part),
-                                sizeViolation.bytes(),
-                                sizeViolation.part() == SizeViolation.Part.REQUEST
-                                        ? "limits.request_bytes_max"
-                                        : "the limit",
-                                sizeViolation.bytesMax());
+                "%s: it has %d bytes, limits.request_bytes_max is %d"
+                        .formatted(Problem.REQUEST_TOO_LARGE.message(), bytes, bytesMax);
         return new RequestFailure(Reason.TOO_LARGE, message, Outcome.NOT_APPLIED);
     }
 

@@ -4,26 +4,16 @@ package io.balsa.kv.store.model;
 /// committed entries are applied regardless of size.
 ///
 /// @param requestBytesMax bytes of the encoded command
-/// @param keyBytesMax bytes of each key and range end
-/// @param valueBytesMax bytes of each value
 /// @param operationsMax compares, and operations per branch, of a transaction. Nested transactions
 ///   share the remainder; the total of all compares and operations may be eight times this limit
 /// @param work bounds the cost of one command
-public record KvLimits(
-        int requestBytesMax,
-        int keyBytesMax,
-        int valueBytesMax,
-        int operationsMax,
-        WorkLimits work) {
-
-    private static final int MIB_AND_A_HALF = 3 << 19;
+public record KvLimits(int requestBytesMax, int operationsMax, WorkLimits work) {
 
     /// As in etcd: 1.5 MiB for a request, and 128 operations.
-    public static final KvLimits DEFAULT =
-            new KvLimits(MIB_AND_A_HALF, MIB_AND_A_HALF, MIB_AND_A_HALF, 128, WorkLimits.DEFAULT);
+    public static final KvLimits DEFAULT = new KvLimits(3 << 19, 128, WorkLimits.DEFAULT);
 
     public KvLimits {
-        if (requestBytesMax <= 0 || keyBytesMax <= 0 || valueBytesMax <= 0 || operationsMax <= 0) {
+        if (requestBytesMax <= 0 || operationsMax <= 0) {
             throw new IllegalArgumentException("every limit must be positive");
         }
     }

@@ -94,15 +94,15 @@ class KvServiceTest {
 
     @Test
     void rejectsInvalidRequests() {
-        var server = members.alone(Map.of("internal.key_bytes_max", "10"));
+        var server = members.alone(Map.of("limits.request_bytes_max", "1000"));
         var once = IdempotencyKey.newBuilder().setClientId(copyFromUtf8("me")).setOpens(true);
 
         rejects(server, ExecuteRequest.getDefaultInstance(), "no command");
         rejects(server, put("", "1"), "key is not provided");
         rejects(
                 server,
-                put("k".repeat(11), "1"),
-                "request is too large: a key has 11 bytes, the limit is 10");
+                put("k".repeat(1000), "1"),
+                "request is too large: it has 1007 bytes, limits.request_bytes_max is 1000");
         rejects(
                 server,
                 get("a", Consistency.CONSISTENCY_LOCAL).toBuilder().setIdempotencyKey(once).build(),

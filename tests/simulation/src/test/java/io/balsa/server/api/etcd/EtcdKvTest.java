@@ -49,8 +49,6 @@ class EtcdKvTest {
                         Map.of(
                                 "limits.request_bytes_max",
                                 Integer.toString(REQUEST_BYTES_MAX),
-                                "internal.key_bytes_max",
-                                "100",
                                 "limits.txn_operations_max",
                                 "2"));
         kv = KVGrpc.newBlockingStub(members.channel(server));
@@ -333,8 +331,7 @@ class EtcdKvTest {
     void rejectsKeysValuesAndRequestsThatAreTooLarge() {
         rejects(
                 "INVALID_ARGUMENT: etcdserver: request is too large",
-                () -> kv.put(put("k".repeat(101), "1").build()),
-                () -> kv.range(range("k".repeat(101)).build()),
+                () -> kv.put(put("k".repeat(REQUEST_BYTES_MAX), "1").build()),
                 () -> kv.put(put("a", "v".repeat(REQUEST_BYTES_MAX)).build()),
                 () -> kv.put(put("a", "v".repeat(4 << 20)).build()));
         assertThat(kv.put(put("k".repeat(100), "v".repeat(9_000)).build()).hasHeader()).isTrue();

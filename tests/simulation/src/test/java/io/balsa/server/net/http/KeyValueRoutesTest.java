@@ -23,7 +23,7 @@ class KeyValueRoutesTest {
 
     @BeforeEach
     void startAMember() {
-        server = members.alone(Map.of("internal.value_bytes_max", "1000"));
+        server = members.alone(Map.of("limits.request_bytes_max", "1000"));
     }
 
     @Test
@@ -184,11 +184,10 @@ class KeyValueRoutesTest {
 
     @Test
     void rejectsWhatIsTooLarge() {
-        assertThat(send("POST", "/kv/k", "v".repeat(1000))).startsWith("200");
+        assertThat(send("POST", "/kv/k", "v".repeat(900))).startsWith("200");
         assertThat(send("POST", "/kv/k", "v".repeat(1001)))
-                .isEqualTo(
-                        "413 {\"error\":\"request is too large: a value has 1001 bytes,"
-                                + " the limit is 1000\",\"may_have_happened\":false}");
+                .startsWith("413 {\"error\":\"request is too large: it has 10")
+                .endsWith("limits.request_bytes_max is 1000\",\"may_have_happened\":false}");
     }
 
     @Test

@@ -34,7 +34,7 @@ class ServerMetricsTest {
 
     @Test
     void tracksASingleMember() {
-        var server = members.alone(Map.of("internal.value_bytes_max", "100"));
+        var server = members.alone(Map.of());
         members.await(() ->
                 server.running().member().store().quotas().values().stream()
                         .anyMatch(quota -> !quota.equals(Quota.UNKNOWN)));
@@ -67,12 +67,12 @@ class ServerMetricsTest {
 
     @Test
     void countsStoreRequests() {
-        var server = members.alone(Map.of("internal.value_bytes_max", "100"));
+        var server = members.alone(Map.of("limits.request_bytes_max", "1000"));
         http.post(server, "/kv/a", "1234");
         http.post(server, "/write", "{'Set':{'key':'b','value':'12'}}");
         http.post(server, "/kv/b", "1");
         http.get(server, "/kv/a");
-        http.post(server, "/kv/c", "x".repeat(101));
+        http.post(server, "/kv/c", "x".repeat(1001));
         http.post(server, "/kv/gone", "");
         http.send(server, "DELETE", "/kv/gone", "");
 
@@ -111,10 +111,10 @@ class ServerMetricsTest {
 
     @Test
     void countsReadsAndDeletesThatFail() {
-        var server = members.alone(Map.of("internal.key_bytes_max", "4"));
+        var server = members.alone(Map.of());
 
-        http.get(server, "/kv/too-long");
-        http.send(server, "DELETE", "/kv/too-long", "");
+        http.get(server, "/kv/");
+        http.send(server, "DELETE", "/kv/", "");
 
         assertThat(value(server, "storage_reads_total", "status=\"error\"")).isEqualTo(1);
         assertThat(value(server, "storage_deletes_total", "status=\"error\"")).isEqualTo(1);

@@ -21,7 +21,7 @@ class OpenraftRoutesTest {
 
     @BeforeEach
     void startAMember() {
-        server = members.alone(Map.of("internal.key_bytes_max", "100"));
+        server = members.alone(Map.of("limits.request_bytes_max", "1000"));
     }
 
     @Test
@@ -107,11 +107,14 @@ class OpenraftRoutesTest {
 
     @Test
     void reportsClusterRejectionsAsErrWithStatus200() {
-        assertThat(http.post(server, "/read", "'" + "k".repeat(101) + "'"))
-                .isEqualTo(
-                        "200 {\"Err\":{\"TooLarge\":{\"message\":\"request is too large: a key has"
-                                + " 101 bytes, the limit is 100\","
-                                + "\"may_have_happened\":false}}}");
+        assertThat(
+                        http.post(
+                                server,
+                                "/write",
+                                "{'Set':{'key':'k','value':'%s'}}".formatted("v".repeat(1000))))
+                .startsWith(
+                        "200 {\"Err\":{\"TooLarge\":{\"message\":\"request is too large: it has")
+                .endsWith("is 1000\",\"may_have_happened\":false}}}");
         assertThat(http.post(server, "/init", "[]"))
                 .startsWith("200 {\"Err\":{\"AlreadyBootstrapped\"");
         assertThat(http.post(server, "/change-membership", "[1,9]"))
