@@ -31,6 +31,15 @@ class RunningConfigTest {
     }
 
     @Test
+    void noDefaultFollowsAChangeThatIsPending() throws Exception {
+        var plain = read("");
+        var withTls = read("tls.auto = true");
+
+        assertThat(new RunningConfig(plain).update(withTls).reloaded()).isEmpty();
+        assertThat(plain.reloaded(withTls).portLimits()).isEqualTo(plain.portLimits());
+    }
+
+    @Test
     void noticesARemovedPeer() throws Exception {
         var running = new RunningConfig(read("[[cluster.peers]]\nnode_id = 2\naddr = 'b:2380'"));
 

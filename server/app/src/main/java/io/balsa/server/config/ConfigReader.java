@@ -6,7 +6,6 @@ import static io.balsa.server.config.Settings.CLIENT_LISTEN;
 import static io.balsa.server.config.Settings.CLIENT_PORT;
 import static io.balsa.server.config.Settings.CLUSTER_ID;
 import static io.balsa.server.config.Settings.CLUSTER_NAME;
-import static io.balsa.server.config.Settings.CONNECTIONS_MAX;
 import static io.balsa.server.config.Settings.DATA_DIR;
 import static io.balsa.server.config.Settings.DISCOVERY_SRV;
 import static io.balsa.server.config.Settings.DISCOVERY_SRV_NAME;
@@ -31,7 +30,6 @@ import io.balsa.server.config.ServerConfig.Cluster;
 import io.balsa.server.config.ServerConfig.Discovery;
 import io.balsa.server.config.ServerConfig.Node;
 import io.balsa.server.config.ServerConfig.Peer;
-import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.membership.PeerUrls;
 
@@ -85,9 +83,6 @@ public final class ConfigReader {
         var security = new SecurityReader(values).read(node.dataDirectory());
         var listeners = Listener.all(values, security);
         values.derive(AUTOPILOT, cluster.discovery() != null);
-        values.derive(
-                CONNECTIONS_MAX,
-                (long) ClientPortLimits.affordableConnections(security.clients() != null));
         var config = new ServerConfig(values, node, cluster, listeners, security);
         if (node.listen().port() != 0 && node.listen().equals(config.clientListen())) {
             values.reject(

@@ -89,6 +89,11 @@ public record ServerConfig(
         return new ServerConfig(values, identified, found, listeners, security);
     }
 
+    /// A copy with the values of `changed`. Its ports and their TLS need a restart, and stay.
+    public ServerConfig reloaded(ServerConfig changed) {
+        return new ServerConfig(changed.values, node, cluster, listeners, security);
+    }
+
     // ---- Names and addresses ----
 
     /// What the member tells the cluster about itself; empty parts have defaults.
@@ -252,7 +257,9 @@ public record ServerConfig(
                         nanos(Settings.RESPONSE_TIMEOUT),
                         defaults.timeouts().drainTimeoutNanos());
         return new ClientPortLimits(
-                get(Settings.CONNECTIONS_MAX),
+                requireNonNullElse(
+                        find(Settings.CONNECTIONS_MAX),
+                        ClientPortLimits.affordableConnections(security.clients != null)),
                 get(Settings.CALLS_MAX),
                 get(Settings.HTTP_HEAD_BYTES_MAX),
                 defaults.httpBodyBytesMax(),

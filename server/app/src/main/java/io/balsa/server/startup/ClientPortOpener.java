@@ -180,8 +180,9 @@ record ClientPortOpener(
     }
 
     private void reload(ClientPort port, ServerConfig changed) {
-        FileDescriptors.ofProcess().warnOfLowLimit(changed);
-        port.reload(limits(changed));
+        var latest = config.reloaded(changed);
+        FileDescriptors.ofProcess().warnOfLowLimit(latest);
+        port.reload(limits(latest));
     }
 
     /// Message sizes and the response timeout stay as at startup, because other parts have them

@@ -3,7 +3,6 @@ package io.balsa.server.startup;
 import com.sun.management.UnixOperatingSystemMXBean;
 
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.config.Settings;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,7 +61,7 @@ record FileDescriptors(long max, int classes) {
     }
 
     void warnOfLowLimit(ServerConfig config) {
-        var wanted = config.get(Settings.CONNECTIONS_MAX);
+        var wanted = config.portLimits().connectionsMax();
         if (clients(wanted) < wanted) {
             LOG.warn(
                     "limits.connections_max is {}, but the open file limit is {}:"
