@@ -131,7 +131,7 @@ public final class Values {
     }
 
     /// Whether it is set, validly or not.
-    boolean has(Setting<?> setting) {
+    public boolean has(Setting<?> setting) {
         return source(setting) != Source.DEFAULT;
     }
 

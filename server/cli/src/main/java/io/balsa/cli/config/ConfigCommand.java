@@ -8,6 +8,7 @@ import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Table;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
+import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.Settings;
 import io.balsa.server.config.Values.Effective;
 import io.balsa.server.startup.OptionalLibraries;
@@ -23,7 +24,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /// `balsa config`.
 @Command(
@@ -70,7 +70,7 @@ public final class ConfigCommand {
                     return;
                 }
                 var settings = config.effective();
-                output.print(json(settings), isToml ? toml(settings) : table(settings));
+                output.print(json(settings), isToml ? toml(config) : table(settings));
             } catch (ConfigException | IOException failure) {
                 throw CommandLineFailure.usage(String.valueOf(failure.getMessage()));
             }
@@ -85,13 +85,17 @@ public final class ConfigCommand {
             return table.text();
         }
 
-        /// An equivalent TOML file.
-        private static String toml(List<Effective> settings) {
-            return settings.stream()
-                    .filter(each -> !each.value().isEmpty())
-                    .map(each ->
-                            "%s = %s # %s\n".formatted(each.setting(), each.value(), each.place()))
-                    .collect(Collectors.joining());
+        /// An equivalent TOML file. Defaults are comments, because setting one may change others.
+        private static String toml(ServerConfig config) {
+            var toml = new StringBuilder();
+            for (var each : config.effective()) {
+                if (!each.value().isEmpty()) {
+                    toml.append(config.values().has(each.setting()) ? "" : "# ");
+                    toml.append(
+                            "%s = %s # %s\n".formatted(each.setting(), each.value(), each.place()));
+                }
+            }
+            return toml.toString();
         }
 
         private static ArrayNode json(List<Effective> settings) {

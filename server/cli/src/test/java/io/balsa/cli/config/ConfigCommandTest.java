@@ -89,6 +89,19 @@ class ConfigCommandTest {
                                 .toList());
     }
 
+    /// A default that is written down is a choice: a `node_id`, for example, is not assigned.
+    @Test
+    void theFileSetsOnlyWhatWasSet() throws Exception {
+        var outcome = CliRunner.run("config", "check", "--name=a", "--join=127.0.0.1:1", "--toml");
+
+        assertThat(outcome.out()).contains("# node.node_id = 1 # default");
+        assertThat(
+                        ConfigReader.read("again", outcome.out(), Overrides.none())
+                                .cluster()
+                                .discovery())
+                .isNotNull();
+    }
+
     @Test
     void printsJson() throws Exception {
         var outcome = CliRunner.run("config", "check", "-o", "json", "--set", "raft.priority=3");
