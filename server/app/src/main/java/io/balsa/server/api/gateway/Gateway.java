@@ -16,6 +16,7 @@ import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.request.RequestFailure;
 import io.grpc.BindableService;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
@@ -71,11 +72,16 @@ public final class Gateway {
                         .collect(toMap(Gateway::path, GatewayMethod::of));
     }
 
+    /// Whether a method is Balsa's, and not etcd's.
+    static boolean isOwn(MethodDescriptor<?, ?> method) {
+        return method.getFullMethodName().startsWith("balsa.");
+    }
+
     /// etcd serves `Lease/LeaseGrant` at `lease/grant`, and `Auth/UserAdd` at `auth/user/add`.
     private static String path(ServerMethodDefinition<?, ?> definition) {
         var method = definition.getMethodDescriptor();
         var fullName = method.getFullMethodName();
-        if (fullName.startsWith("balsa.")) {
+        if (isOwn(method)) {
             return fullName;
         }
         var regular =

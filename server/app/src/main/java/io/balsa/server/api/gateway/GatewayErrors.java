@@ -7,7 +7,8 @@ import io.grpc.Status;
 
 import java.nio.ByteBuffer;
 
-/// Errors of gRPC as HTTP responses. The statuses and the names of the fields are those of etcd.
+/// Errors of gRPC as HTTP responses. The statuses and the names of the fields are those of etcd,
+/// unless a [RequestFailure] is the cause, which only Balsa's own methods pass on.
 final class GatewayErrors {
     private GatewayErrors() {}
 
@@ -16,10 +17,15 @@ final class GatewayErrors {
         var message = message(failure);
         return Json.response(
                 httpStatus(failure),
-                body ->
-                        body.put("error", message)
-                                .put("message", message)
-                                .put("code", failure.getCode().value()));
+                body -> {
+                    body.put("error", message)
+                            .put("message", message)
+                            .put("code", failure.getCode().value());
+                    if (failure.getCause() instanceof RequestFailure own) {
+                        body.put("reason", own.reason().name())
+                                .put("may_have_happened", own.mayHaveBeenApplied());
+                    }
+                });
     }
 
     /// The error of a call whose JSON could not be read or written in time.
@@ -47,6 +53,9 @@ final class GatewayErrors {
     }
 
     private static int httpStatus(Status failure) {
+        if (failure.getCause() instanceof RequestFailure own) {
+            return own.reason().httpStatus();
+        }
         return switch (failure.getCode()) {
             case OK -> 200;
             case INVALID_ARGUMENT, FAILED_PRECONDITION, OUT_OF_RANGE -> 400;

@@ -171,7 +171,7 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
     @Override
     public void close(Status status, Metadata trailers) {
         if (isDone.compareAndSet(false, true)) {
-            client.onEnd(status);
+            client.onEnd(Gateway.isOwn(method) ? status : status.withCause(null));
             connection
                     .eventLoop()
                     .execute(() -> {

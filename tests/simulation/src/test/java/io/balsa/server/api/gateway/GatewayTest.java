@@ -39,6 +39,16 @@ class GatewayTest {
     }
 
     @Test
+    void balsasOwnMethodsFailWithTheirReason() {
+        var server = members.alone();
+
+        assertThat(http.post(server, "/v3/balsa.v1.AdminService/Init", "{}"))
+                .startsWith("409 ")
+                .endsWith("\"reason\":\"ALREADY_BOOTSTRAPPED\",\"may_have_happened\":false}");
+        assertThat(http.post(server, "/v3/kv/put", "{}")).startsWith("400 ").endsWith(":3}");
+    }
+
+    @Test
     void takesEveryFormOfNamesNumbersEnumsAndBase64() {
         var server = members.alone();
         for (var key : new String[] {"a", "b", "c"}) {
