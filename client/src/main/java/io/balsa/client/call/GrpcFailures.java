@@ -173,9 +173,7 @@ public final class GrpcFailures {
             case DEADLINE_EXCEEDED -> FailureReason.TIMED_OUT;
             case RESOURCE_EXHAUSTED ->
                     isResponseTooLarge(status) ? FailureReason.TOO_LARGE : FailureReason.OVERLOADED;
-            case INVALID_ARGUMENT ->
-                    isRequestTooLarge(status) ? FailureReason.TOO_LARGE : FailureReason.INVALID;
-            case OUT_OF_RANGE, FAILED_PRECONDITION -> FailureReason.INVALID;
+            case INVALID_ARGUMENT, OUT_OF_RANGE, FAILED_PRECONDITION -> FailureReason.INVALID;
             case UNAUTHENTICATED -> FailureReason.UNAUTHENTICATED;
             case PERMISSION_DENIED -> FailureReason.PERMISSION_DENIED;
             case NOT_FOUND -> FailureReason.NOT_FOUND;
@@ -191,11 +189,6 @@ public final class GrpcFailures {
     private static boolean isResponseTooLarge(Status status) {
         return status.getCode() == Status.Code.RESOURCE_EXHAUSTED
                 && requireNonNullElse(status.getDescription(), "").contains("exceeds maximum size");
-    }
-
-    /// A member rejects an oversized message without an [ErrorDetail].
-    private static boolean isRequestTooLarge(Status status) {
-        return requireNonNullElse(status.getDescription(), "").startsWith("request is too large");
     }
 
     /// gRPC reports an unspecific status if a connection ends just when a call begins.

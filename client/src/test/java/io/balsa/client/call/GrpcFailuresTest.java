@@ -129,7 +129,7 @@ class GrpcFailuresTest {
     void aRequestThatIsTooLargeChangedNothing() {
         var refused =
                 Status.INVALID_ARGUMENT
-                        .withDescription("request is too large: a message may have 10 bytes")
+                        .withDescription("etcdserver: request is too large")
                         .asRuntimeException();
 
         var failure = GrpcFailures.of(refused, MEMBER, true);

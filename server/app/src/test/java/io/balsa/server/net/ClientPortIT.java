@@ -10,11 +10,14 @@ import static java.net.http.HttpRequest.BodyPublishers.noBody;
 import static java.net.http.HttpRequest.BodyPublishers.ofString;
 import static java.net.http.HttpResponse.BodyHandlers;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.Objects.requireNonNull;
 
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.service.memory.Ledger;
+import io.balsa.wire.v1.ErrorDetail;
+import io.balsa.wire.v1.Reason;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
@@ -141,9 +144,12 @@ class ClientPortIT {
         assertThatThrownBy(() -> EchoService.say(channel, "x".repeat(1_001)))
                 .isInstanceOfSatisfying(
                         StatusRuntimeException.class,
-                        rejected ->
-                                assertThat(rejected.getStatus().getCode())
-                                        .isEqualTo(Status.Code.INVALID_ARGUMENT))
+                        rejected -> {
+                            assertThat(rejected.getStatus().getCode())
+                                    .isEqualTo(Status.Code.INVALID_ARGUMENT);
+                            assertThat(requireNonNull(rejected.getTrailers()).get(Reason.TRAILER))
+                                    .returns("TOO_LARGE", ErrorDetail::getReason);
+                        })
                 .hasMessageContaining("request is too large: the limit is 1000 bytes")
                 .hasMessageContaining("limits.request_bytes_max");
     }

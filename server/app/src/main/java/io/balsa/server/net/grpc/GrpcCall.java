@@ -2,6 +2,7 @@ package io.balsa.server.net.grpc;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
+import static java.util.Objects.requireNonNullElseGet;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
@@ -135,7 +136,9 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
 
     void start(ServerCallHandler<Q, A> handler, Metadata headers) {
         if (!memory.isAdmitted()) {
-            refuse(isClientStream() ? connection.openCallsFull() : connection.requestsFull());
+            refuse(
+                    (isClientStream() ? connection.openCallsFull() : connection.requestsFull())
+                            .asException());
             return;
         }
         if (isClientStream()) {
@@ -177,7 +180,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
             backlog = new Backlog(bytes, owner.budget(Account.INPUT).reservation());
         }
         if (!backlog.memory.resize(backlog.bytes.writeBytes(data).capacity())) {
-            refuse(connection.requestsFull());
+            refuse(connection.requestsFull().asException());
         }
     }
 
@@ -240,7 +243,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
                 }
             }
         } catch (StatusException rejected) {
-            refuse(rejected.getStatus());
+            refuse(rejected);
         } finally {
             isDelivering = false;
         }
@@ -454,7 +457,11 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
 
     /// Ends the call against the will of its service.
     void fail(Status reason) {
-        if (end(reason, new Metadata())) {
+        fail(reason, new Metadata());
+    }
+
+    private void fail(Status reason, Metadata trailers) {
+        if (end(reason, trailers)) {
             isCancelled = true;
             output.execute(this::stopService);
         }
@@ -462,8 +469,8 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
 
     /// Ends a call whose request is still arriving. If all that it lacks is memory, its client can
     /// send it again, as most do by themselves.
-    private void refuse(Status reason) {
-        if (reason.getCode() == Status.Code.RESOURCE_EXHAUSTED
+    private void refuse(StatusException reason) {
+        if (reason.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED
                 && !isClientStream()
                 && !hasEnded()
                 && output.postpone(stream)) {
@@ -472,7 +479,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
             }
             isCancelled = true;
         } else {
-            fail(reason);
+            fail(reason.getStatus(), requireNonNullElseGet(reason.getTrailers(), Metadata::new));
         }
     }
 

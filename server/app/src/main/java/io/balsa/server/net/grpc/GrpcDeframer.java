@@ -3,6 +3,9 @@ package io.balsa.server.net.grpc;
 import static java.util.Objects.requireNonNullElse;
 
 import io.balsa.server.net.large.GrpcEncoding;
+import io.balsa.wire.v1.ErrorDetail;
+import io.balsa.wire.v1.Reason;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.netty.buffer.ByteBuf;
@@ -211,9 +214,20 @@ final class GrpcDeframer {
 
     /// etcd clients match on etcd's message.
     private StatusException tooLarge(String why) {
+        var text = Reason.TOO_LARGE.etcdText();
+        var message = text + ": " + why;
+        var trailers = new Metadata();
+        trailers.put(
+                Reason.TRAILER,
+                ErrorDetail.newBuilder()
+                        .setReason(Reason.TOO_LARGE.name())
+                        .setMessage(message)
+                        .build());
         var isEtcd = ETCD.contains(method.substring(0, Math.max(0, method.indexOf('.'))));
-        var reason = isEtcd ? "etcdserver: request is too large" : "request is too large: " + why;
-        return Status.INVALID_ARGUMENT.withDescription(reason).asException();
+        return Reason.TOO_LARGE
+                .status()
+                .withDescription(isEtcd ? Reason.ETCD_PREFIX + text : message)
+                .asException(trailers);
     }
 
     /// A gzip stream may have any number of empty members, and the JDK reads each by recursion.
