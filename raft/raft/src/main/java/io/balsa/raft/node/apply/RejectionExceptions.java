@@ -155,7 +155,9 @@ public final class RejectionExceptions {
                                     + " request to one that is")
                             .formatted(member);
             case ChangeRejection.NotAVoter(var member) ->
-                    "member %s is not a voter, so it cannot become leader; promote it first"
+                    ("member %s is not a voter, so it cannot become leader; a learner must"
+                                    + " be"
+                                    + " promoted first")
                             .formatted(member);
             case ChangeRejection.TooFarBehind(var member) ->
                     ("member %s is unreachable or too far behind to become leader;"
