@@ -4,6 +4,7 @@ import io.balsa.benchmarks.group.contender.Contender;
 import io.balsa.raft.RequestOptions;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.core.Timing;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.member.Node;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
@@ -84,6 +85,7 @@ final class InProcessMembers implements Contender.Group {
                     new RaftSetup.Environment(
                             environment.runtime(member),
                             environment.store(member),
+                            DiskSnapshots.inMemory(),
                             environment.transport(member),
                             new SplittableRandom(member.value()),
                             Observer.NONE);

@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.MemoryLog;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.member.Node;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
@@ -63,6 +64,7 @@ class RaftMetersTest {
                 new RaftSetup.Environment(
                         new ThreadRuntime("member-" + member),
                         new MemoryLog(),
+                        DiskSnapshots.inMemory(),
                         network.of(member),
                         new SplittableRandom(1),
                         Observer.NONE);

@@ -47,15 +47,14 @@ public record RaftSetup<R>(
     /// The disk, the network and the threads of a member. The simulator replaces these.
     ///
     /// @param store the log; closed with the member
-    /// @param snapshots the snapshots; closed with the member. Null for a member without snapshots,
-    ///   which keeps its whole log
+    /// @param snapshots the snapshots; closed with the member
     /// @param transport shared by all groups in the process
     /// @param random for election timeouts, and for numbers that must not repeat after a restart
     /// @param hosting its share of its host
     public record Environment(
             NodeRuntime runtime,
             LogStore store,
-            @Nullable SnapshotStore snapshots,
+            SnapshotStore snapshots,
             PeerTransport transport,
             RandomGenerator random,
             Observer observer,
@@ -64,7 +63,7 @@ public record RaftSetup<R>(
         public Environment(
                 NodeRuntime runtime,
                 LogStore store,
-                @Nullable SnapshotStore snapshots,
+                SnapshotStore snapshots,
                 PeerTransport transport,
                 RandomGenerator random,
                 Observer observer) {
@@ -76,16 +75,6 @@ public record RaftSetup<R>(
                     random,
                     observer,
                     new Hosting(Host.ofOneGroup(), new Hosting.Owner() {}));
-        }
-
-        /// An environment without snapshots.
-        public Environment(
-                NodeRuntime runtime,
-                LogStore store,
-                PeerTransport transport,
-                RandomGenerator random,
-                Observer observer) {
-            this(runtime, store, null, transport, random, observer);
         }
 
         private Environment on(NodeRuntime runtime) {

@@ -16,6 +16,8 @@ import io.balsa.raft.node.hosting.MemberLogger;
 import io.balsa.raft.node.loop.RestoredState;
 import io.balsa.raft.node.monitor.LogLines;
 import io.balsa.raft.node.options.NodeLimits;
+import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
+import io.balsa.raft.node.snapshot.SnapshotBuilder;
 import io.balsa.raft.spi.Entry;
 
 import org.junit.jupiter.api.Test;
@@ -115,7 +117,8 @@ class BlockingCallbacksTest {
                 new Applier<>(
                         setup,
                         RestoredState.of(setup, EntryId.NONE).state(),
-                        null,
+                        new SnapshotBuilder(
+                                setup.environment().snapshots(), SnapshotPolicy.DEFAULT, _ -> {}),
                         Runnable::run,
                         _ -> {});
         var watch = new ApplyMonitor(MemberId.of(1), applier, MemberLogger.of(lines));

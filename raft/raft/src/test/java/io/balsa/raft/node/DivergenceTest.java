@@ -15,6 +15,7 @@ import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.MemoryLog;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.segment.SegmentedLog;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.member.Node;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
@@ -91,6 +92,7 @@ class DivergenceTest {
                     new RaftSetup.Environment(
                             new ThreadRuntime("member-" + id),
                             id == size ? logOfTheLast : new MemoryLog(),
+                            DiskSnapshots.inMemory(),
                             network.of(member),
                             new SplittableRandom(id),
                             Observer.NONE);

@@ -7,6 +7,7 @@ import io.balsa.raft.RaftState;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.MemoryLog;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.member.Node;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
@@ -106,6 +107,7 @@ public final class LocalGroup implements AutoCloseable {
                 new RaftSetup.Environment(
                         runtime,
                         logs.apply(id),
+                        DiskSnapshots.inMemory(),
                         network.of(id),
                         new SplittableRandom(id.value()),
                         Observer.NONE);

@@ -8,6 +8,7 @@ import io.balsa.raft.StateMachine;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.MemoryLog;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.member.Node;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
@@ -68,6 +69,7 @@ public final class ManualClockGroup implements AutoCloseable {
                 new RaftSetup.Environment(
                         runtime,
                         logs.apply(id),
+                        DiskSnapshots.inMemory(),
                         network.of(MemberId.of(id)),
                         new SplittableRandom(id),
                         Observer.NONE);

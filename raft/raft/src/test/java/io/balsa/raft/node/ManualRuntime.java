@@ -1,5 +1,6 @@
 package io.balsa.raft.node;
 
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.Lane;
@@ -37,7 +38,12 @@ public final class ManualRuntime implements NodeRuntime {
     public RaftSetup.Environment environment(LogStore store) {
         var transport = new InProcessTransport().of(MemberId.of(1));
         return new RaftSetup.Environment(
-                this, store, transport, new SplittableRandom(1), Observer.NONE);
+                this,
+                store,
+                DiskSnapshots.inMemory(),
+                transport,
+                new SplittableRandom(1),
+                Observer.NONE);
     }
 
     public int lanes() {

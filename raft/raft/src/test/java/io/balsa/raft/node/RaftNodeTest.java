@@ -14,6 +14,7 @@ import io.balsa.raft.RequestOptions;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.CheckedLogStore;
 import io.balsa.raft.log.MemoryLog;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.member.Node;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
@@ -78,6 +79,7 @@ class RaftNodeTest {
                 new RaftSetup.Environment(
                         new ThreadRuntime("member-" + id),
                         new CheckedLogStore(store),
+                        DiskSnapshots.inMemory(),
                         network.of(id),
                         new SplittableRandom(id.value()),
                         Observer.NONE);

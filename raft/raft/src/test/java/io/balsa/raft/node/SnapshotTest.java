@@ -159,7 +159,7 @@ class SnapshotTest {
         try (var group = LocalGroup.of(1)) {
             var snapshot = group.leader().trigger().snapshot();
 
-            assertThatThrownBy(snapshot::join).hasMessageContaining("no snapshot store");
+            assertThatThrownBy(snapshot::join).hasMessageContaining("does not support snapshots");
         }
     }
 }

@@ -108,8 +108,8 @@ public final class Applier<R> {
     private final Executor logReader;
     private final AppliedState<R> state;
     private final LogStore store;
-    private final @Nullable SnapshotStore snapshotStore;
-    private final @Nullable SnapshotBuilder snapshots;
+    private final SnapshotStore snapshotStore;
+    private final SnapshotBuilder snapshots;
     private final Consumer<Throwable> onFailure;
 
     private final CommandsAwaitingApply<R> awaited = new CommandsAwaitingApply<>();
@@ -161,7 +161,7 @@ public final class Applier<R> {
     public Applier(
             RaftSetup<R> setup,
             PersistedState found,
-            @Nullable SnapshotBuilder snapshots,
+            SnapshotBuilder snapshots,
             Executor logReader,
             Consumer<Throwable> onFailure) {
         runtime = setup.environment().runtime();
@@ -191,10 +191,8 @@ public final class Applier<R> {
                     lane.wake();
                 },
                 () -> {
-                    if (snapshots != null) {
-                        var unused = snapshots.request();
-                        considerSnapshot();
-                    }
+                    var unused = snapshots.request();
+                    considerSnapshot();
                 });
     }
 
@@ -435,7 +433,7 @@ public final class Applier<R> {
 
     /// A view must not outlive the state that it shows, so one that is being written is aborted.
     private boolean hasNoView() {
-        return snapshots == null || snapshots.abort(lane::wake);
+        return snapshots.abort(lane::wake);
     }
 
     private void attempt(Work<R> work) throws IOException {
@@ -518,7 +516,7 @@ public final class Applier<R> {
     }
 
     private void onOpen() throws IOException {
-        var latest = snapshotStore == null ? null : snapshotStore.latest();
+        var latest = snapshotStore.latest();
         if (latest != null && (isDamaged || latest.last().index() > state.index())) {
             restoreLatest(latest);
         } else if (latest == null && machine.recovers()) {
@@ -602,10 +600,10 @@ public final class Applier<R> {
     }
 
     private void considerNow() {
-        if (snapshots != null && isDamaged) {
+        if (isDamaged) {
             snapshots.reject(
                     new IOException("the state is damaged, and is being rebuilt: retry later"));
-        } else if (snapshots != null && isIntact()) {
+        } else if (isIntact()) {
             state.considerSnapshot(snapshots);
         }
     }
@@ -626,8 +624,7 @@ public final class Applier<R> {
     /// The latest snapshot may be newer than the requested one; it then covers more committed
     /// entries.
     private void restoreLatest(SnapshotMetadata metadata) throws IOException {
-        var store = requireNonNull(snapshotStore, "an installed snapshot came from a store");
-        try (var snapshot = requireNonNull(store.open(), "an installed snapshot exists");
+        try (var snapshot = requireNonNull(snapshotStore.open(), "an installed snapshot exists");
                 var content = snapshot.stream()) {
             var last = snapshot.metadata().last();
             check(
@@ -648,9 +645,7 @@ public final class Applier<R> {
             }
             throw e;
         }
-        if (snapshots != null) {
-            snapshots.resetCounts();
-        }
+        snapshots.resetCounts();
     }
 
     private void apply(Entry entry) {
@@ -676,9 +671,7 @@ public final class Applier<R> {
         if (EntriesDigest.isEnd(id.index())) {
             onSpan.accept(digest());
         }
-        if (snapshots != null) {
-            snapshots.count(NodeLimits.ENTRY_BYTES + entry.payloadBytes());
-        }
+        snapshots.count(NodeLimits.ENTRY_BYTES + entry.payloadBytes());
     }
 
     private @Nullable Command<R> takeCaller(EntryId id) {

@@ -157,7 +157,13 @@ final class EventLoop<R> {
         forwardedChanges =
                 new ForwardedChanges(setup.timing(), raft, link, changes, proposals.lastNumber());
         timeouts = new RequestTimeouts(replies);
-        statePublisher = new StatePublisher(setup, raft, lanes.applier(), lanes::transfer, replies);
+        statePublisher =
+                new StatePublisher(
+                        setup,
+                        raft,
+                        lanes.applier(),
+                        lanes.snapshots().traffic()::progress,
+                        replies);
         var logger = setup.environment().logger(OPERATOR_LOG);
         operatorLog = new OperatorLog(setup.member(), setup.timing(), logger);
 
@@ -292,7 +298,7 @@ final class EventLoop<R> {
                     compaction.isCompletedExceptionally()
                             ? now + setup.timing().electionMaxNanos()
                             : now;
-            compaction = lanes.takeSnapshot();
+            compaction = lanes.snapshots().take();
         }
     }
 
@@ -577,8 +583,9 @@ final class EventLoop<R> {
             case Effect.RevertNoted noted -> changes.onDone(noted);
             case Effect.Restore(var snapshot) -> log.restore(snapshot);
             case Effect.Purge(var through) -> log.purge(through);
-            case Effect.SendSnapshot(var to, var term) -> lanes.sendSnapshot(to, term);
-            case Effect.CancelSnapshot(var to) -> lanes.cancelSnapshot(to);
+            case Effect.SendSnapshot(var to, var term) ->
+                    lanes.snapshots().traffic().send(to, term);
+            case Effect.CancelSnapshot(var to) -> lanes.snapshots().traffic().cancel(to);
             // It holds only committed entries, so it can stay.
             case Effect.DiscardSnapshot unused -> {}
             case Effect.ReportRevert revert -> operatorLog.onRevert(revert);

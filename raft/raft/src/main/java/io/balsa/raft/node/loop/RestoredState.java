@@ -11,8 +11,6 @@ import io.balsa.raft.spi.EntrySizeTable;
 import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.spi.LogWrite;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -43,12 +41,12 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
 
     /// @param applied the last entry that a durable state machine has applied
     /// @throws CorruptLogException if data is missing or inconsistent; nothing is modified then
-    static RestoredState of(LogStore store, @Nullable SnapshotStore snapshots, EntryId applied)
+    static RestoredState of(LogStore store, SnapshotStore snapshots, EntryId applied)
             throws IOException {
         var recovery = store.recovery();
         var ballot = recovery.ballot();
         var log = recovery.log();
-        var latest = snapshots == null ? null : snapshots.latest();
+        var latest = snapshots.latest();
         var last = latest == null ? EntryId.NONE : latest.last();
         new Found(ballot, log, last, applied).check();
         if (!Found.holds(log, last)) {

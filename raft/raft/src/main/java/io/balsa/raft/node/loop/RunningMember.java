@@ -86,7 +86,10 @@ public final class RunningMember<R> {
         var link =
                 metrics.counting(
                         environment.transport().join(setup.group(), new MessageReceiver()));
-        var snapshots = snapshots(restoredState);
+        var snapshots =
+                new SnapshotBuilder(
+                        environment.snapshots(), setup.snapshots().policy(), this::report);
+        snapshots.countApplied(restoredState.state(), restoredState.sizes());
         var reader = new LogReader(environment, link, this::fail);
         var applier = new Applier<>(setup, restoredState.state(), snapshots, reader, this::fail);
         var divergence = new DivergenceCheck(setup, link, applier, metrics.counterRecorder());
@@ -94,25 +97,13 @@ public final class RunningMember<R> {
 
         var apply = new SnapshotLanes.ApplyLane(applier::considerSnapshot, applier::appliedIndex);
         var snapshotLanes =
-                snapshots == null
-                        ? null
-                        : new SnapshotLanes(
-                                setup, snapshots, link, this::report, () -> state().term(), apply);
+                new SnapshotLanes(
+                        setup, snapshots, link, this::report, () -> state().term(), apply);
         lanes = new Lanes<>(link, applier, divergence, writer, reader, snapshotLanes);
         loop = new EventLoop<>(setup, restoredState, inbox, lanes, metrics);
         loopLane = environment.runtime().nonBlockingLane("loop", this::runIteration);
         applier.onRun(this::onApplied);
         applier.onUnusableSnapshot(() -> fetchSnapshot(true));
-    }
-
-    private @Nullable SnapshotBuilder snapshots(RestoredState restoredState) {
-        var store = setup.environment().snapshots();
-        if (store == null) {
-            return null;
-        }
-        var builder = new SnapshotBuilder(store, setup.snapshots().policy(), this::report);
-        builder.countApplied(restoredState.state(), restoredState.sizes());
-        return builder;
     }
 
     private void report(Event event) {
@@ -125,9 +116,7 @@ public final class RunningMember<R> {
     public static <R> RunningMember<R> start(RaftSetup<R> setup, EntryId applied) {
         var runningMember = new RunningMember<>(setup, applied);
         runningMember.inbox.put(new Inbox.Item.Start<>());
-        if (runningMember.lanes.snapshots() != null) {
-            runningMember.lanes.snapshots().begin();
-        }
+        runningMember.lanes.snapshots().begin();
         runningMember.isListening = true;
         return runningMember;
     }
@@ -174,15 +163,15 @@ public final class RunningMember<R> {
     }
 
     public CompletableFuture<EntryId> takeSnapshot() {
-        return lanes.takeSnapshot();
+        return lanes.snapshots().take();
     }
 
     public CompletableFuture<ByteBuffer> readFile(MemberId from, PeerMessage.BlockRequest request) {
-        return lanes.readFile(from, request);
+        return lanes.snapshots().traffic().read(from, request);
     }
 
     public CompletableFuture<EntryId> exportSnapshot(Path archive) {
-        return lanes.exportSnapshot(archive);
+        return lanes.snapshots().export(archive);
     }
 
     /// Asks the leader for its snapshot.
@@ -192,7 +181,7 @@ public final class RunningMember<R> {
         var state = state();
         var leader = state.leader();
         if (leader != null && !leader.equals(setup.member())) {
-            lanes.fetchSnapshot(leader, state.term(), isDamaged);
+            lanes.snapshots().traffic().fetch(leader, state.term(), isDamaged);
         }
     }
 
@@ -245,9 +234,7 @@ public final class RunningMember<R> {
         var now = now();
         lanes.applier().wakeAt(lanes.divergence().run(now));
         metrics.stages().onApplied(now);
-        if (lanes.snapshots() != null) {
-            lanes.snapshots().onApplied();
-        }
+        lanes.snapshots().onApplied();
         metrics.counterRecorder()
                 .count(RaftCounter.ENTRIES_APPLIED, lanes.applier().takeAppliedCommands());
         if (loop.statePublisher().isFollowed() || loop.isGathering() || loop.hasStaleApplyState()) {
@@ -378,10 +365,7 @@ public final class RunningMember<R> {
             markUnusable(String.valueOf(diverged.getMessage()));
         }
         try (var stores = new OpenResources()) {
-            var snapshots = setup.environment().snapshots();
-            if (snapshots != null) {
-                stores.add(snapshots);
-            }
+            stores.add(setup.environment().snapshots());
             stores.add(setup.environment().store());
         }
     }
@@ -422,9 +406,12 @@ public final class RunningMember<R> {
             } else if (message instanceof PeerMessage.SnapshotRequest request
                     && machine.recovers()) {
                 // The other member can use none that is older than its own.
-                var unused = lanes.takeSnapshot().thenRun(() -> lanes.onTransfer(from, request));
+                var unused =
+                        lanes.snapshots()
+                                .take()
+                                .thenRun(() -> lanes.snapshots().traffic().receive(from, request));
             } else if (message instanceof PeerMessage.Transfer transfer) {
-                lanes.onTransfer(from, transfer);
+                lanes.snapshots().traffic().receive(from, transfer);
             } else if (message instanceof PeerMessage.AppliedDigest digest) {
                 lanes.onDigest(from, digest);
             } else if (inbox.offerMessage(from, message)) {

@@ -25,7 +25,6 @@ import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
 import io.balsa.raft.spi.Entry;
 
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -43,9 +42,7 @@ class ApplierTest {
     private final List<Throwable> failures = new ArrayList<>();
     private StateMachine<Integer> machine = (_, command) -> (int) command.get();
     private final Applier<Integer> applier =
-            applier(
-                    setup(DiskSnapshots.inMemory(), (id, command) -> machine.apply(id, command)),
-                    null);
+            applier(setup(DiskSnapshots.inMemory(), (id, command) -> machine.apply(id, command)));
 
     @Test
     void completesWithTheResultOfTheStateMachine() {
@@ -130,7 +127,7 @@ class ApplierTest {
     void failsCommandsThatAnInstalledSnapshotCovers() throws IOException {
         var snapshots = DiskSnapshots.inMemory();
         var setup = setup(snapshots, new Restorable());
-        var installing = applier(setup, null);
+        var installing = applier(setup);
         var held = expect(installing, new EntryId(1, 5));
         var beyond = expect(installing, new EntryId(1, 11));
         var later = expect(installing, new EntryId(2, 11));
@@ -165,8 +162,14 @@ class ApplierTest {
         assertThat(failures).isEmpty();
     }
 
-    private Applier<Integer> applier(
-            RaftSetup<Integer> setup, @Nullable SnapshotBuilder snapshots) {
+    private Applier<Integer> applier(RaftSetup<Integer> setup) {
+        return applier(
+                setup,
+                new SnapshotBuilder(
+                        setup.environment().snapshots(), SnapshotPolicy.DEFAULT, _ -> {}));
+    }
+
+    private Applier<Integer> applier(RaftSetup<Integer> setup, SnapshotBuilder snapshots) {
         return new Applier<>(
                 setup,
                 RestoredState.of(setup, EntryId.NONE).state(),

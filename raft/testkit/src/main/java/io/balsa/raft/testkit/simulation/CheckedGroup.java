@@ -1,7 +1,5 @@
 package io.balsa.raft.testkit.simulation;
 
-import static java.util.Objects.requireNonNull;
-
 import io.balsa.raft.log.CheckedLogStore;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.machine.CheckedStateMachine;
@@ -116,7 +114,7 @@ public final class CheckedGroup {
             throws IOException {
         var member = setup.member();
         var given = setup.environment();
-        var snapshots = requireNonNull(given.snapshots());
+        var snapshots = given.snapshots();
         var log = given.store();
         checker.onStarted(member, log.recovery(), SimulatedMember.entries(log), snapshots.latest());
         var environment =

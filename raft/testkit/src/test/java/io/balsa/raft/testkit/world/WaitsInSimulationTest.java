@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.MemoryLog;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.member.Node;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
@@ -41,6 +42,7 @@ class WaitsInSimulationTest {
                 new RaftSetup.Environment(
                         process,
                         new MemoryLog(),
+                        DiskSnapshots.inMemory(),
                         new NoopTransport(),
                         new SplittableRandom(1),
                         Observer.NONE);

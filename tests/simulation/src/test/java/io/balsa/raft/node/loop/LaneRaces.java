@@ -10,6 +10,7 @@ import io.balsa.raft.RaftException;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.MemoryLog;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.RaftSetup;
@@ -19,7 +20,9 @@ import io.balsa.raft.node.hosting.Budget;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.options.NodeLimits;
+import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.runtime.ThreadRuntime;
+import io.balsa.raft.node.snapshot.SnapshotBuilder;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.spi.LogWrite;
@@ -153,7 +156,8 @@ public final class LaneRaces {
                 new Applier<>(
                         setup,
                         RestoredState.of(setup, EntryId.NONE).state(),
-                        null,
+                        new SnapshotBuilder(
+                                setup.environment().snapshots(), SnapshotPolicy.DEFAULT, _ -> {}),
                         Runnable::run,
                         LaneRaces::fail);
         var reading = new CompletableFuture<Runnable>();
@@ -189,6 +193,11 @@ public final class LaneRaces {
     private RaftSetup.Environment environment(LogStore store) {
         var transport = new MemoryNetwork().open(SELF);
         return new RaftSetup.Environment(
-                lane, store, transport, new SplittableRandom(1), Observer.NONE);
+                lane,
+                store,
+                DiskSnapshots.inMemory(),
+                transport,
+                new SplittableRandom(1),
+                Observer.NONE);
     }
 }
