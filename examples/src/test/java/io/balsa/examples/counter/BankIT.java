@@ -114,7 +114,8 @@ class BankIT {
         startAll();
         assertThat(proposeOnce(node(1), PAYMENT, id)).isTrue();
         assertThat(balances(1)).isEqualTo(AFTER_PAYMENT);
-        assertThat(node(1).readLocal(banks.get(1)::total).join().result()).isEqualTo(400);
+        assertThat(node(1).readLocal(requireNonNull(banks.get(1))::total).join().result())
+                .isEqualTo(400);
     }
 
     @Test

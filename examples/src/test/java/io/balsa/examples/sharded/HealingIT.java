@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
+import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftMember;
@@ -51,10 +52,18 @@ class HealingIT {
         LOST_EVERYTHING
     }
 
+    private RaftMember<Long> member(int id) {
+        return requireNonNull(members.get(id));
+    }
+
+    private Shard shard(int id) {
+        return requireNonNull(shards.get(id));
+    }
+
     private void start(int id) throws IOException {
         shards.put(id, new Shard());
         var member =
-                RaftMember.of(shards.get(id))
+                RaftMember.of(shard(id))
                         .id(id)
                         .initialMembers(
                                 "1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d"
@@ -72,9 +81,9 @@ class HealingIT {
             start(id);
         }
         for (var key = 0; key < KEYS; key++) {
-            members.get(3).propose(Shard.put("key-" + key, "value-" + key)).join();
+            member(3).propose(Shard.put("key-" + key, "value-" + key)).join();
             if (key == KEYS / 3 || key == 2 * KEYS / 3) {
-                members.get(3).trigger().snapshot().join();
+                member(3).trigger().snapshot().join();
             }
         }
     }
@@ -98,7 +107,7 @@ class HealingIT {
     })
     void healsAfter(Damage damage, boolean isRunning) throws IOException {
         if (!isRunning) {
-            members.get(3).close();
+            member(3).close();
         }
         var files = directory.resolve("member-3/machine");
         switch (damage) {
@@ -117,7 +126,7 @@ class HealingIT {
         }
 
         assertIsHealthy();
-        members.get(3).close();
+        member(3).close();
         start(3);
         assertIsHealthy();
     }
@@ -132,8 +141,8 @@ class HealingIT {
 
         for (var start = 0; start < 2; start++) {
             start(3);
-            members.get(3).readLocal(() -> true).join();
-            members.get(3).close();
+            member(3).readLocal(() -> true).join();
+            member(3).close();
         }
         assertThat(files(quarantine.resolve("1"), "*.sst")).isNotEmpty();
 
@@ -141,7 +150,7 @@ class HealingIT {
             start(id);
         }
         for (var id = 1; id <= 2; id++) {
-            var member = members.get(id);
+            var member = member(id);
             member.propose(Shard.put("more", "")).join();
             member.trigger().snapshot().join();
         }
@@ -152,11 +161,11 @@ class HealingIT {
 
     @Test
     void aDamagedCheckpointOfAnIntactStateIsReplaced() throws IOException {
-        var member = members.get(3);
+        var member = member(3);
         var archive = directory.resolve("archive.zip");
         member.trigger().snapshot().join();
-        members.get(1).close();
-        members.get(2).close();
+        member(1).close();
+        member(2).close();
         for (var blob : files(directory.resolve("member-3/machine/blobs"), "*")) {
             if (Files.readString(blob, ISO_8859_1).contains("[DBOptions]")) {
                 Files.writeString(blob, "damaged");
@@ -165,7 +174,7 @@ class HealingIT {
 
         assertThat(member.trigger().exportSnapshot(archive)).failsWithin(Duration.ofMinutes(1));
 
-        assertThat(member.readLocal(() -> shards.get(3).value("key-0")).join().result())
+        assertThat(member.readLocal(() -> shard(3).value("key-0")).join().result())
                 .contains("value-0");
         start(1);
         until(
@@ -185,7 +194,7 @@ class HealingIT {
     }
 
     private void assertIsHealthy() {
-        var member = members.get(3);
+        var member = member(3);
         until(
                 "member 3 takes a snapshot",
                 () ->
@@ -201,11 +210,11 @@ class HealingIT {
     }
 
     private Optional<String> read(String key) {
-        return members.get(3).read(Consistency.LINEARIZABLE, () -> shards.get(3).value(key)).join();
+        return member(3).read(Consistency.LINEARIZABLE, () -> shard(3).value(key)).join();
     }
 
     private boolean succeeds(Runnable request) {
-        assertThat(members.get(3).termination()).isNotDone();
+        assertThat(member(3).termination()).isNotDone();
         try {
             request.run();
             return true;

@@ -112,7 +112,7 @@ class SecuredIT {
                 .hasMessageContaining("Authorization: Bearer TOKEN");
         var token = new AdminToken(TOKEN);
         cluster.client(options.withAdminToken(token)).admin().snapshot(member);
-        assertThat(options.withAdminToken(token).toString()).doesNotContain(TOKEN);
+        assertThat(token.toString()).doesNotContain(TOKEN);
     }
 
     private Server server(String key, String value) throws Exception {

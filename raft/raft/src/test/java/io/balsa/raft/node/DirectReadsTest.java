@@ -25,7 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 
-/// Reads with [RequestOptions#readingOn]. The test's thread is the reader.
+/// Reads that may run on an executor of their caller. The test's thread is the reader.
 class DirectReadsTest {
     private final long beganNanos = System.nanoTime();
     private final LocalGroup group = LocalGroup.of(1);

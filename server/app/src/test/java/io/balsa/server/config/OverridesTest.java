@@ -3,6 +3,8 @@ package io.balsa.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.server.config.Values.Effective;
 
 import org.junit.jupiter.api.Test;
@@ -60,7 +62,7 @@ class OverridesTest {
         var overrides = Overrides.none().variables(Map.of(name, value));
 
         assertThat(ConfigReader.read("c.toml", FILE, overrides).effective())
-                .contains(new Effective(Settings.find(key), configured, name));
+                .contains(new Effective(requireNonNull(Settings.find(key)), configured, name));
     }
 
     @Test

@@ -2,6 +2,8 @@ package io.balsa.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.cli.demo.DemoMember.MemberProcess;
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.config.ConfigReader;
@@ -54,7 +56,7 @@ class DemoMemberTest {
                         Settings.PEER_LISTEN,
                         Settings.DATA_DIR,
                         Settings.CLIENT_PORT)) {
-            var option = setting.option().replaceFirst(" .*", "");
+            var option = requireNonNull(setting.option()).replaceFirst(" .*", "");
             overrides.option(option, setting, options.get(options.indexOf(option) + 1));
         }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.balsa.cli.serve.EtcdFlag.Copied;
 import io.balsa.cli.serve.EtcdFlag.Ignored;
@@ -154,14 +155,14 @@ class EtcdFlagTableTest {
     @Test
     void aNumberBeyondTheMaximumOfItsSettingIsLowered() throws ConfigException {
         for (var flag : flags(Copied.class)) {
-            var setting = Settings.ofEtcdFlag(flag.name());
+            var setting = requireNonNull(Settings.ofEtcdFlag(flag.name()));
             if (setting.type().max() < Long.MAX_VALUE) {
                 var huge = flag.type() == EtcdValueType.DURATION ? "9999h" : "" + Long.MAX_VALUE;
                 var settings = settings(flag, huge);
 
                 assertThat(settings.values()).containsEntry(setting, setting.type().max());
                 assertThat(settings.notes()).anyMatch(note -> note.contains("is lowered"));
-                setting.type().parser().apply(settings.values().get(setting));
+                var _ = setting.type().parser().apply(setting.type().max());
             }
         }
     }

@@ -35,6 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Every recipe, with Balsa and with etcd.
@@ -333,7 +334,7 @@ class RecipesIT {
         var metadata = Map.of("zone", "b", "version", "2.1");
         try (var two = registry.register("web", "10.0.0.2:80", metadata, () -> true)) {
             TestCluster.await(() -> found.all().size() == 2);
-            TestCluster.await(() -> found.all() == found.all()); // Not parsed for each call.
+            TestCluster.await(() -> isReused(found::all));
             assertThat(List.of(found.next().orElseThrow(), found.next().orElseThrow()))
                     .containsExactlyInAnyOrder(one.instance(), two.instance());
         }
@@ -454,5 +455,12 @@ class RecipesIT {
         first.close();
         assertThat(election.proclaim(first, "eins")).isFalse();
         assertThat(seen.poll(60, TimeUnit.SECONDS)).isEqualTo("-");
+    }
+
+    /// Whether a list is not parsed for each call.
+    @SuppressWarnings("ReferenceEquality")
+    private static boolean isReused(Supplier<List<?>> list) {
+        var first = list.get();
+        return first == list.get();
     }
 }

@@ -20,7 +20,6 @@ import io.balsa.raft.testkit.certificate.TestAuthority;
 import io.balsa.raft.testkit.contract.Polling;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.raft.testkit.network.MemoryNetwork;
-import io.balsa.raft.transport.PeerAddress;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -299,9 +298,5 @@ class RaftMemberIT {
 
     private RaftMember<Integer> member(int id) {
         return requireNonNull(members.get(id));
-    }
-
-    private static PeerAddress address(String members, int id) {
-        return requireNonNull(MemberAddresses.parse(members).addresses().get(MemberId.of(id)));
     }
 }

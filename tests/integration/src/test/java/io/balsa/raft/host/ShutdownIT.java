@@ -115,7 +115,7 @@ class ShutdownIT {
 
     private static List<RaftMember<Integer>> without(
             RaftMember<Integer> one, List<RaftMember<Integer>> members) {
-        return members.stream().filter(member -> member != one).toList();
+        return members.stream().filter(member -> !member.equals(one)).toList();
     }
 
     /// Transfers leadership, and then closes the member's resources.

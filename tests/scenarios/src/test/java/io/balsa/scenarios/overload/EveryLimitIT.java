@@ -5,6 +5,7 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
@@ -108,9 +109,12 @@ class EveryLimitIT {
     @RegisterExtension private final Cluster cluster = new Cluster();
 
     private final List<String> violations = new ArrayList<>();
-    private List<String> tokens;
-    private String rootToken;
+    private List<String> tokens = List.of();
+    private String rootToken = "";
+
+    @SuppressWarnings("NullAway.Init") // Set when the member starts.
     private Channel root;
+
     private long idleBytes;
 
     @Test
@@ -386,7 +390,8 @@ class EveryLimitIT {
                 .flatMap(service -> service.getMethods().stream())
                 .filter(method -> method.getFullMethodName().equals(name))
                 .map(method ->
-                        ((ProtoMethodDescriptorSupplier) method.getSchemaDescriptor())
+                        ((ProtoMethodDescriptorSupplier)
+                                        requireNonNull(method.getSchemaDescriptor()))
                                 .getMethodDescriptor())
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("add the service of " + name));

@@ -27,7 +27,6 @@ import io.balsa.raft.testkit.simulation.Scenario;
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.raft.testkit.world.NetworkConditions;
 import io.balsa.raft.testkit.world.ProcessingDelays;
-import io.balsa.verification.host.FaultyRegisters.Callback;
 import io.balsa.verification.host.FaultyRegisters.Fault;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -164,7 +163,10 @@ class RaftHostTest {
         for (var i = 0; i < 20; i++) {
             await(node(1, GROUP).propose(put(1)));
         }
-        cluster.hostOf(id(4)).setFault(Callback.RESTORE, hangs ? Fault.NONE : Fault.THROWS_CHECKED);
+        cluster.hostOf(id(4))
+                .setFault(
+                        FaultyRegisters.Callback.RESTORE,
+                        hangs ? Fault.NONE : Fault.THROWS_CHECKED);
         var moved = host(1).move(GROUP, id(3), id(4));
         while (hangs && host(4).node(GROUP).isEmpty()) {
             cluster.time().runUntil(cluster.time().now() + MILLISECOND / 20);

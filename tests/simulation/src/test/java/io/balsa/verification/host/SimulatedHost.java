@@ -29,7 +29,6 @@ import io.balsa.raft.testkit.simulation.FileCorruption;
 import io.balsa.raft.testkit.world.ReadFaults;
 import io.balsa.raft.testkit.world.SimulatedMachine;
 import io.balsa.raft.testkit.world.SimulatedRuntime;
-import io.balsa.verification.host.FaultyRegisters.Callback;
 import io.balsa.verification.host.FaultyRegisters.Fault;
 
 import org.jspecify.annotations.Nullable;
@@ -61,7 +60,8 @@ final class SimulatedHost implements FaultTarget {
     private ProtocolOptions options;
     private @Nullable Incarnation incarnation;
     private boolean hasBadReads;
-    private final Map<Callback, Fault> faults = new EnumMap<>(Callback.class);
+    private final Map<FaultyRegisters.Callback, Fault> faults =
+            new EnumMap<>(FaultyRegisters.Callback.class);
     private LongUnaryOperator linger = LongUnaryOperator.identity();
 
     SimulatedHost(
@@ -92,7 +92,7 @@ final class SimulatedHost implements FaultTarget {
     }
 
     /// From now on, `callback` does this in every group.
-    void setFault(Callback callback, Fault fault) {
+    void setFault(FaultyRegisters.Callback callback, Fault fault) {
         faults.put(callback, fault);
     }
 
@@ -272,7 +272,7 @@ final class SimulatedHost implements FaultTarget {
                                     this,
                                     this::configure));
             isOpen = true;
-            host.listen(_ -> misbehave(Callback.LISTENER));
+            host.listen(_ -> misbehave(FaultyRegisters.Callback.LISTENER));
             var _ =
                     host.termination()
                             .whenComplete((_, reason) -> {
@@ -301,7 +301,7 @@ final class SimulatedHost implements FaultTarget {
 
         @Override
         public StateMachine<Result> open(GroupId group) {
-            misbehave(Callback.OPEN);
+            misbehave(FaultyRegisters.Callback.OPEN);
             registers.put(group, new FaultyRegisters(this::misbehave));
             return registers(group);
         }
@@ -325,10 +325,10 @@ final class SimulatedHost implements FaultTarget {
 
         @Override
         public void close(GroupId group, StateMachine<Result> machine) {
-            misbehave(Callback.CLOSE);
+            misbehave(FaultyRegisters.Callback.CLOSE);
         }
 
-        private void misbehave(Callback callback) {
+        private void misbehave(FaultyRegisters.Callback callback) {
             var fault =
                     isOpen && process.isAlive()
                             ? faults.getOrDefault(callback, Fault.NONE)

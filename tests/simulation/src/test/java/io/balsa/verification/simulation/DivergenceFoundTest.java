@@ -2,6 +2,8 @@ package io.balsa.verification.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.raft.Snapshotting;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.StateView;
@@ -14,7 +16,6 @@ import io.balsa.raft.testkit.simulation.RegisterStateMachine;
 import io.balsa.raft.testkit.simulation.Simulation;
 import io.balsa.raft.testkit.simulation.SystemUnderTest;
 
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -62,8 +63,8 @@ class DivergenceFoundTest {
         }
 
         @Override
-        public @Nullable StateView view() throws IOException {
-            return Machine.of(store).view();
+        public StateView view() throws IOException {
+            return requireNonNull(Machine.of(store).view());
         }
 
         @Override

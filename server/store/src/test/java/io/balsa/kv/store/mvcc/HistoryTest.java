@@ -2,6 +2,8 @@ package io.balsa.kv.store.mvcc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
@@ -167,6 +169,7 @@ class HistoryTest {
         history.compact(4);
         while (history.sweep()) {}
 
-        assertThat(history.now().at(4, KeyRange.ALL).next().key().array()).isSameAs(again.array());
+        assertThat(requireNonNull(history.now().at(4, KeyRange.ALL).next()).key().array())
+                .isSameAs(again.array());
     }
 }

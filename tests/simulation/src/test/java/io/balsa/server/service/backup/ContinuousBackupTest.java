@@ -677,7 +677,7 @@ class ContinuousBackupTest {
     }
 
     private void damage(String name, boolean isDeleted) {
-        var bytes = objects.objects().remove(name).toArray();
+        var bytes = requireNonNull(objects.objects().remove(name)).toArray();
         bytes[bytes.length / 2] ^= 1;
         if (!isDeleted) {
             objects.objects().put(name, Bytes.owning(bytes));

@@ -2,6 +2,7 @@ package io.balsa.server.service.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
 import io.balsa.raft.model.MemberId;
@@ -101,11 +102,11 @@ class ClusterJoinTest {
     private Identity joined(SimulatedServer process) {
         members.runUntil(process::isUp);
         members.cluster().decommission(process);
-        return process.identity();
+        return requireNonNull(process.identity());
     }
 
     private static Identity identity(SimulatedServer any, long id) {
-        return new Identity(any.identity().cluster(), MemberId.of(id));
+        return new Identity(requireNonNull(any.identity()).cluster(), MemberId.of(id));
     }
 
     private long memberAdd(SimulatedServer server) {
