@@ -28,13 +28,13 @@ public final class Configuration<T> implements LiveView<T> {
     private final ClientRuntime runtime;
     private final CachedPrefix cache;
     private final int prefixLength;
-    private final Function<Settings, T> reader;
+    private final Function<ConfigurationValues, T> reader;
     private final Listeners<T> listeners;
     private final Freshness freshness;
     private volatile @Nullable T current;
     private volatile @Nullable RuntimeException error;
 
-    private Configuration(Recipes recipes, String prefix, Function<Settings, T> reader) {
+    private Configuration(Recipes recipes, String prefix, Function<ConfigurationValues, T> reader) {
         this.runtime = recipes.runtime();
         this.cache = new CachedPrefix(recipes, Bytes.of(prefix), key -> !Queue.isEntry(key));
         this.prefixLength = prefix.length();
@@ -45,7 +45,7 @@ public final class Configuration<T> implements LiveView<T> {
 
     /// Completes after the first attempt to read the settings: see [#checked].
     static <T> CompletableFuture<Configuration<T>> open(
-            Recipes recipes, String prefix, Function<Settings, T> reader) {
+            Recipes recipes, String prefix, Function<ConfigurationValues, T> reader) {
         var configuration = new Configuration<>(recipes, prefix, reader);
         return configuration.cache.open(configuration, configuration::load);
     }
@@ -60,12 +60,12 @@ public final class Configuration<T> implements LiveView<T> {
         return this;
     }
 
-    private Settings settings(CachedPrefix.State state) {
+    private ConfigurationValues settings(CachedPrefix.State state) {
         var values = new HashMap<String, String>();
         for (var keyValue : state.keyValues().values()) {
             values.put(keyValue.name().substring(prefixLength), keyValue.text());
         }
-        return new Settings(values, state.revision());
+        return new ConfigurationValues(values, state.revision());
     }
 
     /// Runs in the cache's watch, so a reader that blocks makes the cache say that it is stale.

@@ -134,13 +134,14 @@ public final class Recipes {
     /// @param reader converts the settings to your own type. If it throws, the last valid value
     ///   stays in effect
     /// @throws io.balsa.client.CallFailure if the cluster is unavailable
-    public <T> Configuration<T> configuration(String prefix, Function<Settings, T> reader) {
+    public <T> Configuration<T> configuration(
+            String prefix, Function<ConfigurationValues, T> reader) {
         return Waits.take(Configuration.open(this, prefix, reader), Configuration::close).checked();
     }
 
     /// The non-blocking form of [#configuration].
     public <T> CompletableFuture<Configuration<T>> configurationAsync(
-            String prefix, Function<Settings, T> reader) {
+            String prefix, Function<ConfigurationValues, T> reader) {
         return ResourceFuture.of(
                 Configuration.open(this, prefix, reader).thenApply(Configuration::checked),
                 Configuration::close);

@@ -3,7 +3,7 @@ package io.balsa.springboot;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.CallFailure;
 import io.balsa.client.recipes.Configuration;
-import io.balsa.client.recipes.Settings;
+import io.balsa.client.recipes.ConfigurationValues;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -76,7 +76,7 @@ final class SettingsSource extends EnumerablePropertySource<SettingsLocation>
         }
     }
 
-    private static Map<String, String> properties(Settings settings) {
+    private static Map<String, String> properties(ConfigurationValues settings) {
         var properties = new HashMap<String, String>();
         settings.values().forEach((name, value) -> properties.put(name.replace('/', '.'), value));
         return Map.copyOf(properties);

@@ -342,7 +342,7 @@ class RecipesIT {
     }
 
     private record Web(long port, Duration timeout) {
-        static Web of(Settings settings) {
+        static Web of(ConfigurationValues settings) {
             return new Web(
                     settings.number("port", 80),
                     settings.duration("timeout", Duration.ofSeconds(1)));

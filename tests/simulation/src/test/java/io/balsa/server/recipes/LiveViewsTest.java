@@ -8,11 +8,11 @@ import io.balsa.client.KeyChanges;
 import io.balsa.client.KeyFollower;
 import io.balsa.client.KeyRange;
 import io.balsa.client.KeyValue;
+import io.balsa.client.recipes.ConfigurationValues;
 import io.balsa.client.recipes.LiveView;
 import io.balsa.client.recipes.Recipes;
 import io.balsa.client.recipes.Registration;
 import io.balsa.client.recipes.ServiceInstance;
-import io.balsa.client.recipes.Settings;
 import io.balsa.server.VirtualMembers;
 import io.balsa.simulator.cluster.RequestProxy;
 import io.balsa.simulator.cluster.SimulatedServer;
@@ -174,7 +174,7 @@ class LiveViewsTest {
         assertThat(checks).isEmpty();
     }
 
-    private static long size(Settings settings) {
+    private static long size(ConfigurationValues settings) {
         var size = settings.number("size", 0);
         if (size < 0) {
             throw new AssertionError("negative");
@@ -198,7 +198,7 @@ class LiveViewsTest {
 
     @Test
     void aViewShowsOnlyItsOwnKindOfKeys() {
-        var settings = members.await(recipes.configurationAsync("b/", Settings::values));
+        var settings = members.await(recipes.configurationAsync("b/", ConfigurationValues::values));
         var services = members.await(recipes.registry("a").discoverAsync("web"));
         var leader = members.await(recipes.election("a/web").observeAsync());
 

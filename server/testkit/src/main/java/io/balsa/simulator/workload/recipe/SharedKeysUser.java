@@ -4,10 +4,10 @@ import io.balsa.client.AsyncKeys;
 import io.balsa.client.CallFailure;
 import io.balsa.client.KeyRange;
 import io.balsa.client.recipes.CachedPrefix;
+import io.balsa.client.recipes.ConfigurationValues;
 import io.balsa.client.recipes.Recipes;
 import io.balsa.client.recipes.Registration;
 import io.balsa.client.recipes.ServiceInstance;
-import io.balsa.client.recipes.Settings;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.workload.WorkloadContext;
 
@@ -188,7 +188,7 @@ final class SharedKeysUser {
                         put -> shared.currentViewsAreFresh.onAcknowledged(put.origin().revision()));
     }
 
-    private String read(Settings settings) {
+    private String read(ConfigurationValues settings) {
         var value = settings.text(SharedKeys.SETTING, "");
         shared.cachesAreExact.onSetting(
                 SharedKeys.SETTINGS + SharedKeys.SETTING, settings.revision(), value);

@@ -9,7 +9,7 @@ import java.util.function.Function;
 /// accessor throws an [IllegalArgumentException] that names the key.
 ///
 /// @param revision the store revision of these values
-public record Settings(Map<String, String> values, long revision) {
+public record ConfigurationValues(Map<String, String> values, long revision) {
     /// The raw value; empty if there is none.
     public Optional<String> find(String name) {
         return Optional.ofNullable(values.get(name));
@@ -36,12 +36,13 @@ public record Settings(Map<String, String> values, long revision) {
 
     /// `true` or `false`.
     public boolean flag(String name, boolean otherwise) {
-        return read(name, "true or false", Settings::parseFlag, otherwise);
+        return read(name, "true or false", ConfigurationValues::parseFlag, otherwise);
     }
 
     /// A duration in the form of [Duration#parse], such as `PT1.5S`, or in milliseconds.
     public Duration duration(String name, Duration otherwise) {
-        return read(name, "a duration such as PT1.5S", Settings::parseDuration, otherwise);
+        return read(
+                name, "a duration such as PT1.5S", ConfigurationValues::parseDuration, otherwise);
     }
 
     /// Parses a value of any other type.
