@@ -92,14 +92,15 @@ check_limit() {
   for id in 1 2 3; do
     await "member $id is ready" is_ready "$id"
   done
+  # A full index has no room for users.
+  auth_request user/add '{"name":"root","password":"secret"}'
+  auth_request user/grant '{"user":"root","role":"root"}'
   load --clients 8 --requests 300 --keys 100 --value-bytes 1000000
   # Longer keys fill a large heap in less time.
   key_bytes=$(($1 * $1 / 1024))
   await 'keys fill the index up to NOSPACE' fill
   load --clients 64 --requests 500 --value-bytes 1000000
 
-  auth_request user/add '{"name":"root","password":"secret"}'
-  auth_request user/grant '{"user":"root","role":"root"}'
   auth_request enable '{}'
   for id in 1 1 2 2 3 3; do
     read_all "$id" &

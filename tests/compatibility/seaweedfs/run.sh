@@ -67,7 +67,7 @@ start_with_backup() {
     FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0 start_one "$1" --set "backup.url=$url"
 }
 
-is_backed_up() { find_leader && responds "$leader" /metrics 200 'backup_age_seconds(\{[^}]*\})? [0-6]\.0'; }
+is_backed_up() { find_leader && responds "$leader" /metrics 200 'backup_age_seconds(\{[^}]*\})? [0-6][[:space:]]'; }
 
 is_overdue() { find_leader && responds "$leader" /metrics 200 'kind="backup_overdue"[^}]*\} 1'; }
 
