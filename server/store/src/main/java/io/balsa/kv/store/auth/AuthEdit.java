@@ -58,6 +58,10 @@ public final class AuthEdit {
             case RotateTokenKey(var key) -> rotateTokenKey(key);
             case InitTokenKey(var key) -> initTokenKey(key);
             case Disable _ -> {
+                // As in etcd, no token survives a time without authentication.
+                if (isEnabled) {
+                    endLogins();
+                }
                 isEnabled = false;
                 yield null;
             }
@@ -81,10 +85,10 @@ public final class AuthEdit {
         if (!root.roles().contains(AuthRole.ROOT)) {
             return Problem.ROOT_ROLE_MISSING;
         }
-        // As in etcd, no token survives a time without authentication.
-        var wasEnabled = isEnabled;
+        // Until now, any client could read the old key in a snapshot.
+        tokenKey = isEnabled ? tokenKey : key;
         isEnabled = true;
-        return wasEnabled ? initTokenKey(key) : rotateTokenKey(key);
+        return initTokenKey(key);
     }
 
     private @Nullable Problem initTokenKey(Bytes key) {
@@ -92,12 +96,16 @@ public final class AuthEdit {
         return null;
     }
 
-    /// Bumping the password revisions invalidates principals authenticated with the old key.
     private @Nullable Problem rotateTokenKey(Bytes key) {
         tokenKey = key;
+        endLogins();
+        return null;
+    }
+
+    /// Bumping the password revisions invalidates all tokens, and the principals that they gave.
+    private void endLogins() {
         users.replaceAll(
                 (name, user) -> new User(name, user.passwordHash(), revision, user.roles()));
-        return null;
     }
 
     private @Nullable Problem addUser(String name, String hash) {

@@ -44,6 +44,23 @@ class JwtTokensTest {
 
     private final RootLogin root = new RootLogin(members);
 
+    @Test
+    void aTokenOfAnotherIssuerSurvivesEnablingButNotDisabling() throws Exception {
+        var server = members.alone(settings(JwtKeys.Method.HS256, PRIVATE_KEY, write(SECRET)));
+        root.enable(server);
+        var beforeEnabling = server.running().member().store().auth().revision() - 1;
+        var token =
+                JWT.create()
+                        .withClaim("username", "root")
+                        .withClaim("revision", beforeEnabling)
+                        .sign(Algorithm.HMAC256(SECRET));
+
+        assertThat(root.isAccepted(server, token)).isTrue();
+
+        root.disableAndEnable(server, token);
+        assertThat(root.isAccepted(server, token)).isFalse();
+    }
+
     @ParameterizedTest
     @EnumSource
     void anotherMemberVerifiesTheSignature(JwtKeys.Method method) throws Exception {
