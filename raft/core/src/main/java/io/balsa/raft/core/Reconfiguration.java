@@ -123,12 +123,17 @@ final class Reconfiguration {
         return isWorse && areTooMany ? awaited.findFirst().orElse(null) : null;
     }
 
-    /// A change that adds a promotable learner is judged as if all of those were voters already,
-    /// and unresponsive. A single voter is exempt, because it could never grow otherwise.
+    /// As in etcd, a change that adds a learner is judged as if that and all promotable ones were
+    /// voters already, and unresponsive. A single voter is exempt, because it could never grow
+    /// otherwise.
     private int expectedVoters(Membership target) {
         var voters = target.voters().size();
-        var isAddition = !state.membership().promotable().containsAll(target.promotable());
-        return isAddition && voters > 1 ? voters + target.promotable().size() : voters;
+        var current = state.membership();
+        var added = new TreeSet<>(target.learners());
+        added.removeAll(current.members());
+        var isAddition = !added.isEmpty() || !current.promotable().containsAll(target.promotable());
+        added.addAll(target.promotable());
+        return isAddition && voters > 1 ? voters + added.size() : voters;
     }
 
     private void confirm(long change, MembershipEntry current) {

@@ -85,8 +85,8 @@ public sealed interface MembershipChange {
     /// the resulting voters is responsive, proven and able to append. Otherwise it is rejected
     /// ([ChangeRejection.NotCaughtUp], [ChangeRejection.NoMajorityLeft]).
     ///
-    /// If it adds learners with `autoPromote`, these count as unresponsive voters. While such
-    /// learners wait, it adds another or removes a working voter only if the voters outnumber them.
+    /// Learners that it adds count as unresponsive voters. While learners with `autoPromote` wait,
+    /// it adds another such or removes a working voter only if the voters outnumber them.
     record Immediate(MembershipChange change) implements MembershipChange {}
 
     /// Several changes in this order, applied atomically.

@@ -19,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.ChangeRejection.NoMajorityLeft;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.MembershipChange;
 import io.balsa.raft.model.MembershipChange.AddLearners;
 import io.balsa.raft.model.MembershipChange.Immediate;
 import io.balsa.raft.model.MembershipChange.RemoveVoters;
@@ -54,6 +55,16 @@ class ImmediateChangeTest {
     }
 
     @Test
+    void soDoesAnyLearnerWhileItIsAdded() {
+        var leader = leaderOf(SELF, TWO, THREE);
+        pass(leader, TIMING.electionMinNanos());
+
+        change(leader, new Immediate(new AddLearners(at(FOUR), false)));
+
+        assertThat(rejections(leader)).containsExactly(new NoMajorityLeft(2, 4));
+    }
+
+    @Test
     void twoVotersCannotAddTwoPromotableLearners() {
         var leader = leaderOf(SELF, TWO);
         pass(leader, TIMING.electionMinNanos());
@@ -70,7 +81,7 @@ class ImmediateChangeTest {
         respond(leader, TWO, 3);
         leader.forget();
 
-        change(leader, new Immediate(new AddLearners(at(FIVE), false)));
+        change(leader, new Immediate(new MembershipChange.SetAddress(TWO, "elsewhere:1")));
 
         assertThat(configured(leader)).hasSize(1);
     }

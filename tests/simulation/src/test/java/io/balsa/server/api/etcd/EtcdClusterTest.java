@@ -20,6 +20,8 @@ import io.grpc.StatusRuntimeException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
 import java.util.List;
@@ -138,15 +140,18 @@ class EtcdClusterTest {
                 .hasSize(3);
     }
 
-    @Test
-    void addsNoVoterWhileOneOfThreeIsDown() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void addsNoMemberWhileOneOfThreeIsDown(boolean isLearner) {
         var servers = members.three();
         var others = members.followers(servers);
         members.stop(others.getLast());
         members.advance(SILENCE);
 
         assertThatThrownBy(() ->
-                        cluster(others.getFirst()).memberAdd(add("http://10.0.0.4:1").build()))
+                        cluster(others.getFirst())
+                                .memberAdd(
+                                        add("http://10.0.0.4:1").setIsLearner(isLearner).build()))
                 .hasMessage("UNAVAILABLE: etcdserver: unhealthy cluster");
     }
 
