@@ -186,9 +186,9 @@ public final class ClientApis implements AutoCloseable {
                         pages,
                         Set.copyOf(config.get(Settings.HTTP_HOSTS)),
                         () -> urls.hosts(members.get()),
-                        request ->
-                                Endpoints.isProbe(
-                                        request.method() + " " + request.target().path()));
+                        path ->
+                                Endpoints.isProbe("GET " + path)
+                                        || path.matches("/version|/metrics"));
         return new RequestIds(tracing == null ? hosts : tracing.traced(hosts));
     }
 

@@ -341,7 +341,7 @@ final class EtcdSettings {
         var hosts = take("host-whitelist").toList();
         if (hosts.isEmpty()) {
             notes.add(
-                    "unlike etcd, plaintext HTTP requests for unknown public host names are"
+                    "unlike etcd, plaintext requests of web pages for unknown public host names are"
                             + " rejected; --host-whitelist='*' allows them");
             return;
         }

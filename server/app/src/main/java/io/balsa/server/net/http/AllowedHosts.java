@@ -9,7 +9,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/// Rejects plaintext HTTP requests for a host name that this member does not know.
+/// Rejects plaintext HTTP requests that may come from a web page, if this member does not know
+/// their host name.
 ///
 /// The owner of a domain can point it at this member after a browser has loaded a page from it (DNS
 /// rebinding). The browser then treats the member as same-origin and lets the page use it; only the
@@ -21,12 +22,12 @@ import java.util.regex.Pattern;
 ///
 /// @param configured lower-case names, patterns such as `*.example.com`, or `*` for all
 /// @param members the members' host names
-/// @param isExempt selects requests that may have any host, such as load balancer health checks
+/// @param isExempt selects the paths that any page may read, such as those of health checks
 public record AllowedHosts(
         HttpHandler handler,
         Set<String> configured,
         Supplier<Set<String>> members,
-        Predicate<HttpRequest> isExempt)
+        Predicate<String> isExempt)
         implements HttpHandler {
 
     /// IP addresses, names without a dot, and domains that are reserved for private use.
@@ -41,7 +42,7 @@ public record AllowedHosts(
                 DOT_AND_PORT
                         .matcher(request.header("host").orElse("").toLowerCase(Locale.ROOT))
                         .replaceFirst("");
-        if (request.connection().session() != null || isAllowed(host) || isExempt.test(request)) {
+        if (request.connection().session() != null || isAllowed(host) || isHarmless(request)) {
             return handler.handle(request);
         }
         var message =
@@ -49,6 +50,14 @@ public record AllowedHosts(
                                 + " attack: add it to http.allowed_hosts, or use TLS")
                         .formatted(host);
         return completedStage(HttpResponse.error(421, message));
+    }
+
+    /// A browser names its page's origin unless the method is `GET` or `HEAD` (Fetch Standard
+    /// §3.2). With these methods, a page cannot be told from a program.
+    private boolean isHarmless(HttpRequest request) {
+        var isRead = request.method() == HttpMethod.GET; // Also for HEAD.
+        return request.header("origin").isEmpty()
+                && (!isRead || isExempt.test(request.target().path()));
     }
 
     private boolean isAllowed(String host) {

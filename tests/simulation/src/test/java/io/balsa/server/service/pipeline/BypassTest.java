@@ -275,6 +275,26 @@ class BypassTest {
         assertThat(http.get(server, "/healthz", "host", "other.test")).startsWith("200 ");
     }
 
+    /// A browser sends its page's origin with every request but a `GET` or `HEAD`.
+    @Test
+    void programsMayUseAnyNameAtEtcdsPaths() {
+        var server = members.alone();
+        var host = "etcd.service.consul:2379";
+        var range = "{'key':'YQ=='}";
+
+        assertThat(http.post(server, "/v3/kv/range", range, "host", host)).startsWith("200 ");
+        for (var path : List.of("/version", "/metrics", "/health")) {
+            assertThat(http.get(server, path, "host", host)).startsWith("200 ");
+        }
+        for (var origin : List.of("http://" + host, "null")) {
+            assertThat(http.post(server, "/v3/kv/range", range, "host", host, "origin", origin))
+                    .startsWith("421 ");
+        }
+        for (var path : List.of("/state", "/kv/a", "/leases", "/audit")) {
+            assertThat(http.get(server, path, "host", host)).startsWith("421 ");
+        }
+    }
+
     /// Calls the member from a page that was loaded from `host`.
     private String callFromPage(SimulatedServer server, String target, String host) {
         return http.get(server, target, "host", host, "origin", "http://" + host);
