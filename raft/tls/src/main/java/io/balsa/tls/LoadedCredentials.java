@@ -142,7 +142,12 @@ record LoadedCredentials(
             }
             throw new TlsException(part, noCertificate(file.toString()), null);
         } catch (CertificateException broken) {
-            throw new TlsException(part, noCertificate(file.toString()), broken);
+            throw new TlsException(
+                    part,
+                    ("%s has a certificate that Java cannot read (%s): issue a new one, with a"
+                                    + " subject")
+                            .formatted(file, broken.getMessage()),
+                    broken);
         }
     }
 
