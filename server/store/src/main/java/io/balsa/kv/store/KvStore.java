@@ -391,8 +391,8 @@ public final class KvStore
 
     private LazyResult executeNew(Execute command, WriteExecution execution) {
         var problem = CommandRules.problem(command.operation(), Integer.MAX_VALUE);
-        if (problem == null && !hasCapacityFor(command)) {
-            problem = space.noSpace();
+        if (problem == null) {
+            problem = space.admit(command.operation());
         }
         if (problem != null) {
             return new Rejected(revision(), problem);
@@ -413,6 +413,9 @@ public final class KvStore
     private KvResult compact(long revision) {
         var before = space.historyBytes();
         store.compact(revision);
+        if (space.historyBytes() < before) {
+            space.setOverflowed(false);
+        }
         compactionListener.onCompacted(revision, before - space.historyBytes());
         return new CompactResult(revision());
     }
@@ -547,6 +550,7 @@ public final class KvStore
                 store.historySizes(),
                 version,
                 space.rejectsPuts(),
+                space.hasOverflowed(),
                 needsBump,
                 backupState,
                 times,
@@ -580,6 +584,7 @@ public final class KvStore
         space.setQuotas(header.quotas());
         members.restore(header.members());
         space.rejectPuts(header.rejectsPuts());
+        space.setOverflowed(header.hasOverflowed());
         sessions.restore(header.sessions());
         isWaitingForValue = false;
         upkeep.onCheckpoint(

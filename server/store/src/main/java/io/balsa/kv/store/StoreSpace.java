@@ -1,7 +1,9 @@
 package io.balsa.kv.store;
 
+import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
+import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.StateHash;
 import io.balsa.kv.store.mvcc.MvccStore;
 import io.balsa.raft.model.MemberId;
@@ -9,6 +11,7 @@ import io.balsa.raft.model.MemberId;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,6 +33,7 @@ public final class StoreSpace {
     private long quotasDigest;
     private long authBytes;
     private boolean rejectsPuts;
+    private boolean hasOverflowed;
     private volatile @Nullable Problem noSpace;
     private final AtomicLong latestIndexBytes = new AtomicLong();
     private volatile @Nullable MemberId fullMember;
@@ -94,6 +98,48 @@ public final class StoreSpace {
         return rejectsPuts;
     }
 
+    /// Whether a put did not fit into the quota. The store then counts as having reached it, until
+    /// a compaction frees space, the quota changes or the alarm is cleared.
+    public boolean hasOverflowed() {
+        return hasOverflowed;
+    }
+
+    void setOverflowed(boolean overflowed) {
+        hasOverflowed = overflowed;
+    }
+
+    /// Returns [#noSpace] if `operation` may put more than there is space for.
+    @Nullable Problem admit(Operation operation) {
+        var bytes = putBytes(operation);
+        if (bytes > 0
+                && !isFull()
+                && effective.bytes() > 0
+                && sizeBytes() + bytes >= effective.bytes()) {
+            hasOverflowed = true;
+            compareWithQuota();
+        }
+        return bytes > 0 ? noSpace : null;
+    }
+
+    /// As in etcd, the larger branch of a transaction counts.
+    private static long putBytes(Operation operation) {
+        return switch (operation) {
+            case Operation.Put(var key, var value, _, _) ->
+                    KEY_VALUE_BYTES + key.size() + (value == null ? 0 : value.size());
+            case Operation.Txn(_, var success, var failure) ->
+                    Math.max(putBytes(success), putBytes(failure));
+            case Operation.DeleteRange _, RangeQuery _ -> 0;
+        };
+    }
+
+    private static long putBytes(List<Operation> branch) {
+        var bytes = 0L;
+        for (var operation : branch) {
+            bytes += putBytes(operation);
+        }
+        return bytes;
+    }
+
     /// Whether the store has reached its quota or [#rejectsPuts]. If so, it rejects lease grants,
     /// puts and transactions containing a put with [#noSpace], until a compaction frees space or
     /// the alarm is cleared. Thread-safe.
@@ -120,7 +166,9 @@ public final class StoreSpace {
         } else {
             changed.put(member, quota);
         }
+        var before = effective.bytes();
         setQuotas(changed);
+        hasOverflowed &= effective.bytes() == before;
     }
 
     void setQuotas(SortedMap<MemberId, Quota> all) {
@@ -159,11 +207,12 @@ public final class StoreSpace {
 
     void rejectPuts(boolean isRejecting) {
         rejectsPuts = isRejecting;
+        hasOverflowed &= isRejecting;
     }
 
     /// Called after each change of the sizes or the limits.
     void compareWithQuota() {
-        var sizeBytes = sizeBytes();
+        var sizeBytes = Math.max(sizeBytes(), hasOverflowed ? effective.bytes() : 0);
         var indexBytes = indexBytes();
         latestIndexBytes.setOpaque(indexBytes);
         var reached = 0;
@@ -188,6 +237,6 @@ public final class StoreSpace {
 
     /// The digest of the quotas and the alarm.
     long digest() {
-        return 2 * quotasDigest + (rejectsPuts ? 1 : 0);
+        return 4 * quotasDigest + (hasOverflowed ? 2 : 0) + (rejectsPuts ? 1 : 0);
     }
 }

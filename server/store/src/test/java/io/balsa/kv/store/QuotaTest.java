@@ -111,6 +111,21 @@ class QuotaTest {
     }
 
     @Test
+    void aPutThatDidNotFitStopsSmallerOnesAlsoAfterASnapshot() throws Exception {
+        var small = new Put(Bytes.of("a"), Bytes.EMPTY, false);
+        var restored = Snapshots.install(store.store, new KvStore());
+        var digest = store.store.stateDigest();
+
+        assertThat(store.apply(small)).isEqualTo(full());
+        assertThat(restored.space().noSpace()).isEqualTo(Problem.STORE_FULL);
+        assertThat(restored.stateDigest()).isEqualTo(digest);
+
+        store.apply(CommandFormat.encode(new Command.RejectPuts(false)));
+        assertThat(store.store.stateDigest()).isNotEqualTo(digest);
+        assertThat(store.apply(small)).isInstanceOf(PutResult.class);
+    }
+
+    @Test
     void aLatePlaceholderDoesNotReplaceAQuota() {
         setQuota(1, Quota.UNKNOWN);
 
@@ -126,7 +141,7 @@ class QuotaTest {
         var ifPossible = new Txn(List.of(), List.of(), List.of(put("b")));
 
         assertThat(store.store.space().isFull()).isTrue();
-        assertThat(store.store.space().sizeBytes()).isBetween(QUOTA, QUOTA + 1_200);
+        assertThat(store.store.space().sizeBytes()).isBetween(QUOTA - 1_200, QUOTA - 1);
         assertThat(store.apply(put("a"))).isEqualTo(full());
         assertThat(store.apply(ifPossible)).isEqualTo(full());
         assertThat(store.apply(new Txn(List.of(), List.of(ifPossible), List.of())))

@@ -106,8 +106,8 @@ public final class EtcdMaintenance {
                         MaintenanceGrpc.getSnapshotMethod(), (_, client) -> snapshot(client));
     }
 
-    /// Alarms are derived from the current state, with one exception: `NOSPACE` can be raised
-    /// manually to make the store reject puts. Only such an alarm can be disarmed.
+    /// Alarms are derived from the current state. Only a `NOSPACE` that was raised manually, or by
+    /// a put that did not fit, can be disarmed. The response lists what has begun or ended.
     private Request<AlarmResponse> alarm(AlarmRequest request) {
         var type = request.getAlarm();
         if (request.getAction() == AlarmAction.GET) {
@@ -115,6 +115,13 @@ public final class EtcdMaintenance {
         }
         var isRaising = request.getAction() == AlarmAction.ACTIVATE;
         var command = new RejectPuts(isRaising);
+        Function<KvStore, Boolean> isChange =
+                replica ->
+                        isRaising
+                                ? !replica.space().rejectsPuts()
+                                : type != AlarmType.CORRUPT
+                                        && (replica.space().rejectsPuts()
+                                                || replica.space().hasOverflowed());
         return requests.command(command)
                 .withCost(WorkClass.ADMINISTRATION, 1)
                 .withAction(call -> {
@@ -123,21 +130,21 @@ public final class EtcdMaintenance {
                                         "only the NOSPACE alarm can be raised manually")
                                 .asException();
                     }
-                    var raised =
-                            isRaising
-                                    ? List.of(alarm(store.state().member(), type))
-                                    : List.<AlarmMember>of();
                     return store.query(
-                                    call,
-                                    PermissionCheck.ROOT,
-                                    replica -> replica.space().rejectsPuts(),
-                                    Consistency.LINEARIZABLE)
-                            .thenCompose(rejects ->
-                                    rejects == isRaising || type == AlarmType.CORRUPT
-                                            ? alarmResponse(call, raised)
-                                            : store.execute(call, command)
-                                                    .thenCompose(_ -> alarmResponse(call, raised)));
+                                    call, PermissionCheck.ROOT, isChange, Consistency.LINEARIZABLE)
+                            .thenCompose(changes -> changeAlarm(call, command, changes));
                 });
+    }
+
+    private CompletableFuture<AlarmResponse> changeAlarm(
+            Call call, RejectPuts command, boolean isChange) {
+        var before = alarms(AlarmType.NOSPACE);
+        CompletableFuture<?> done = isChange ? store.execute(call, command) : completedFuture(true);
+        return done.thenCompose(_ -> {
+            var ended = isChange && !store.isFull() ? before : List.<AlarmMember>of();
+            var raised = List.of(alarm(store.state().member(), AlarmType.NOSPACE));
+            return alarmResponse(call, command.isRejecting() ? raised : ended);
+        });
     }
 
     private CompletableFuture<AlarmResponse> alarmResponse(Call call, List<AlarmMember> alarms) {

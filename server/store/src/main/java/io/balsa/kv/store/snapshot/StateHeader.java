@@ -24,6 +24,7 @@ public record StateHeader(
         List<HistorySize.Bucket> historySizes,
         int clusterVersion,
         boolean rejectsPuts,
+        boolean hasOverflowed,
         boolean needsBump,
         Bytes backupState,
         RevisionTimes times,

@@ -99,6 +99,7 @@ final class StateReader {
                 historySizes,
                 clusterVersion,
                 (flags & StateWriter.REJECTS_PUTS) != 0,
+                (flags & StateWriter.HAS_OVERFLOWED) != 0,
                 (flags & StateWriter.NEEDS_BUMP) != 0,
                 in.readBytes(),
                 times(),

@@ -56,6 +56,7 @@ final class StateWriter {
     static final int VERSION = 12;
     static final int REJECTS_PUTS = 1;
     static final int NEEDS_BUMP = 2;
+    static final int HAS_OVERFLOWED = 4;
 
     /// The first byte of a delta.
     static final int DELTA = 'D';
@@ -101,7 +102,9 @@ final class StateWriter {
         }
         data.writeInt(header.clusterVersion());
         data.writeByte(
-                (header.rejectsPuts() ? REJECTS_PUTS : 0) | (header.needsBump() ? NEEDS_BUMP : 0));
+                (header.rejectsPuts() ? REJECTS_PUTS : 0)
+                        | (header.needsBump() ? NEEDS_BUMP : 0)
+                        | (header.hasOverflowed() ? HAS_OVERFLOWED : 0));
         write(data, header.backupState());
         data.writeInt(header.times().marks().size());
         for (var mark : header.times().marks()) {

@@ -1,7 +1,10 @@
 package io.balsa.simulator.property.keys;
 
+import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.command.CommandRules;
 import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.raft.model.MemberId;
@@ -23,6 +26,7 @@ public final class NoSpaceIsEnforced implements Property {
     private final Ledger ledger;
     private final List<State> states = new ArrayList<>(List.of(new State(false, false)));
     private final Map<MemberId, Quota> quotas = new TreeMap<>();
+    private boolean hasOverflowed;
 
     private record State(boolean isRaised, boolean isAtQuota) {
         boolean isFull() {
@@ -70,7 +74,10 @@ public final class NoSpaceIsEnforced implements Property {
 
     private void onCommit(Ledger.Commit commit) {
         var before = states.getLast();
-        if (commit.result() instanceof KvResult.Rejected) {
+        if (commit.result() instanceof KvResult.Rejected(_, var problem)) {
+            if (!before.isFull() && problem == Problem.STORE_FULL) {
+                onOverflow(commit.command());
+            }
             return;
         }
         if (before.isFull() && !commit.changes().stream().allMatch(KeyChange::isDelete)) {
@@ -89,8 +96,16 @@ public final class NoSpaceIsEnforced implements Property {
                 commit.command() instanceof Command.RejectPuts(var rejects)
                         ? rejects
                         : before.isRaised;
+        if (commit.command() instanceof Command.Compact
+                || commit.command() instanceof Command.SetQuota
+                || commit.command() instanceof Command.RejectPuts) {
+            hasOverflowed &= ledger.store().space().hasOverflowed();
+        }
         var withSpace = quotas.values().stream().filter(quota -> !isReached(quota)).count();
-        var after = new State(isRaised, !quotas.isEmpty() && 2 * withSpace <= quotas.size());
+        var after =
+                new State(
+                        isRaised,
+                        hasOverflowed || (!quotas.isEmpty() && 2 * withSpace <= quotas.size()));
         if (after.isAtQuota && !before.isAtQuota) {
             world.count("alarms: the store reaches its quota");
         }
@@ -98,6 +113,21 @@ public final class NoSpaceIsEnforced implements Property {
             world.count("alarms: raised with authentication enabled");
         }
         states.add(after);
+    }
+
+    /// A put that would cross the quota is rejected, and the store then counts as full.
+    private void onOverflow(Command command) {
+        var space = ledger.store().space();
+        var bytesMax =
+                command instanceof Command.Execute(var operation, _, _)
+                        ? CommandFormat.size(operation, null) + 150L * CommandRules.parts(operation)
+                        : 0;
+        if (space.sizeBytes() + bytesMax < space.quota().bytes()) {
+            world.fail(getClass(), "a put is rejected although it fits");
+        }
+        world.count("alarms: the store reaches its quota");
+        hasOverflowed = true;
+        states.add(new State(false, true));
     }
 
     private boolean isReached(Quota quota) {

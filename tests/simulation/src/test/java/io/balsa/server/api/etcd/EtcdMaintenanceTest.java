@@ -246,8 +246,12 @@ class EtcdMaintenanceTest {
         for (var each : servers) {
             assertShowsTheAlarm(each);
         }
+        assertThat(status(maintenance).getDbSize()).isLessThan(100_000);
+        assertThatThrownBy(() -> kv.put(put("a", "b"))).hasMessage(FULL);
         var disarm = AlarmRequest.newBuilder().setAction(AlarmAction.DEACTIVATE).build();
-        assertThat(maintenance.alarm(disarm).getAlarmsList()).isEmpty();
+        assertThat(maintenance.alarm(disarm).getAlarmsList()).hasSize(1);
+        assertThat(kv.put(put("a", "b")).hasHeader()).isTrue();
+        assertThat(fill(kv)).hasMessage(FULL);
         assertThat(alarms(maintenance)).hasSize(1);
 
         var revision = kv.deleteRange(delete("key-0")).getHeader().getRevision();
@@ -275,7 +279,9 @@ class EtcdMaintenanceTest {
                 .hasMessageContaining("etcdserver: mvcc: database space exceeded");
         assertShowsTheAlarm(servers.get(2));
 
-        var _ = maintenance(servers.get(2)).alarm(alarm.setAction(AlarmAction.DEACTIVATE).build());
+        var disarm = alarm.setAction(AlarmAction.DEACTIVATE).build();
+        assertThat(maintenance(servers.get(2)).alarm(disarm).getAlarmsList()).hasSize(1);
+        assertThat(maintenance(servers.get(2)).alarm(disarm).getAlarmsList()).isEmpty();
         assertThat(kv.put(put("a", "1")).getHeader().getRevision()).isEqualTo(2);
     }
 

@@ -55,7 +55,7 @@ class RetentionTest {
         var server = members.alone(Map.of("limits.store_bytes_max", "100000"));
         var client = new StoreClient(members, server);
         var first = client.put("key", "first");
-        for (var i = 0; i < 10; i++) {
+        for (var i = 0; i < 9; i++) {
             client.put("key", SMALL);
         }
 

@@ -75,9 +75,7 @@ class SpaceQuotaTest {
         var server = members.alone(Map.of("limits.store_bytes_max", "5000"));
         var client = new StoreClient(members, server);
 
-        client.put("first", VALUE);
-
-        assertThatThrownBy(() -> client.put("second", "")).hasMessage(FULL);
+        assertThatThrownBy(() -> client.put("first", VALUE)).hasMessage(FULL);
     }
 
     @Test
