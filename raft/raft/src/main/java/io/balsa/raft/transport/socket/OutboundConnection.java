@@ -24,13 +24,13 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
         /// The handshake has succeeded, and the member accepts messages.
         ///
         /// @param response its side of the handshake
-        void onOpen(Hello response);
+        void onOpen(OutboundConnection opened, Hello response);
 
         /// The connection is writable again after [OutboundConnection#isReady()] was false.
         void onReady();
 
         /// The connection has ended, whether it was open or not. The last call.
-        void onClosed(Disconnect disconnect);
+        void onClosed(OutboundConnection closed, Disconnect disconnect);
     }
 
     private final ConnectionContext context;
@@ -139,7 +139,7 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
         cancelTimer();
         var pause = context.timing().pingNanos();
         timer = loop.scheduleWithFixedDelay(this::ping, pause, pause, TimeUnit.NANOSECONDS);
-        owner.onOpen(frame.getHello());
+        owner.onOpen(this, frame.getHello());
     }
 
     private void onPing(long ping) {
@@ -169,7 +169,7 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
     private void end(Disconnect disconnect) {
         if (!closed) {
             close();
-            owner.onClosed(disconnect);
+            owner.onClosed(this, disconnect);
         }
     }
 

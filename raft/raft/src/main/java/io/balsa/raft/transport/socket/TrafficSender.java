@@ -44,6 +44,11 @@ final class TrafficSender implements OutboundConnection.Owner {
     private final Runnable flush = this::flush;
 
     private @Nullable OutboundConnection connection;
+
+    /// A later attempt beside a [#connection] that is not open yet.
+    private @Nullable OutboundConnection spare;
+
+    private @Nullable Future<?> nextSpare;
     private @Nullable Future<?> redial;
     private long openedAt;
     private boolean isOpen;
@@ -100,7 +105,34 @@ final class TrafficSender implements OutboundConnection.Owner {
         if (!isClosed) {
             connection =
                     new OutboundConnection(context, member, context.stream(address, traffic), this);
+            scheduleSpare(address);
             connection.dial(traffic);
+        }
+    }
+
+    /// A handshake may hang because its bytes were lost, or be slow because the member is busy. So
+    /// the first attempt keeps its long timeout, and a fresh one may overtake it.
+    private void scheduleSpare(InetSocketAddress address) {
+        var silenceNanos = context.timing().pingNanos() * context.timing().pingsMissedMax();
+        Runnable dialSpare =
+                () -> {
+                    dropSpare();
+                    scheduleSpare(address);
+                    spare =
+                            new OutboundConnection(
+                                    context, member, context.stream(address, traffic), this);
+                    spare.dial(traffic);
+                };
+        nextSpare = loop.schedule(dialSpare, silenceNanos, TimeUnit.NANOSECONDS);
+    }
+
+    private void dropSpare() {
+        if (nextSpare != null) {
+            nextSpare.cancel(false);
+        }
+        if (spare != null) {
+            spare.close();
+            spare = null;
         }
     }
 
@@ -112,7 +144,12 @@ final class TrafficSender implements OutboundConnection.Owner {
     }
 
     @Override
-    public void onOpen(Hello response) {
+    public void onOpen(OutboundConnection opened, Hello response) {
+        if (opened.equals(spare)) {
+            spare = connection;
+            connection = opened;
+        }
+        dropSpare();
         isOpen = true;
         dialer.onConnected();
         reachability.onHello(response);
@@ -153,7 +190,12 @@ final class TrafficSender implements OutboundConnection.Owner {
     }
 
     @Override
-    public void onClosed(Disconnect disconnect) {
+    public void onClosed(OutboundConnection closed, Disconnect disconnect) {
+        if (closed.equals(spare)) {
+            spare = null;
+            return;
+        }
+        dropSpare();
         connection = null;
         if (isOpen) {
             onLost(disconnect);
@@ -193,6 +235,7 @@ final class TrafficSender implements OutboundConnection.Owner {
     void close() {
         isClosed = true;
         queue.shut();
+        dropSpare();
         if (redial != null) {
             redial.cancel(false);
         }

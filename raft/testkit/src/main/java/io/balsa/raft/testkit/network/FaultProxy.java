@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// A proxy between two members that simulates network faults: it cuts connections, stalls them, and
@@ -21,6 +22,7 @@ public final class FaultProxy implements AutoCloseable {
     private final ServerSocket listening;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
     private final CountDownLatch end = new CountDownLatch(1);
+    private final AtomicInteger stalls = new AtomicInteger();
     private volatile int targetPort;
     private volatile boolean isCut;
     private volatile long stallBytes = Long.MAX_VALUE;
@@ -63,6 +65,11 @@ public final class FaultProxy implements AutoCloseable {
     /// either direction.
     public void stallAfter(long bytes) {
         stallBytes = bytes;
+    }
+
+    /// How many times a connection has stalled in one direction.
+    public int stalls() {
+        return stalls.get();
     }
 
     /// Flips one bit after this many bytes to the target; only once.
@@ -151,6 +158,7 @@ public final class FaultProxy implements AutoCloseable {
 
         void stallIfDue() throws InterruptedException {
             if (carried.get() > stallBytes) {
+                stalls.incrementAndGet();
                 end.await();
             }
         }
