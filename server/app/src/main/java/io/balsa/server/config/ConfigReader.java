@@ -78,6 +78,9 @@ public final class ConfigReader {
     private ServerConfig read() throws ConfigException {
         var node = node();
         applyClientPort();
+        if (values.get(Settings.AS_ETCD) && !values.has(Settings.LOG_FORMAT)) {
+            values.replace(Settings.LOG_FORMAT, "json", Settings.AS_ETCD);
+        }
         checkTiming();
         var cluster = cluster(node);
         var security = new SecurityReader(values).read(node.dataDirectory());

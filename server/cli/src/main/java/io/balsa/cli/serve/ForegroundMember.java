@@ -109,8 +109,9 @@ record ForegroundMember(
             server.termination().join();
         } catch (CompletionException failure) {
             var cause = failure.getCause() == null ? failure : failure.getCause();
-            throw CommandLineFailure.failed(
-                    "the member stopped after a fatal error: " + cause.getMessage(), cause);
+            var reason = "the member stopped after a fatal error: " + cause.getMessage();
+            Logging.fatal(reason);
+            throw CommandLineFailure.failed(reason, cause);
         }
     }
 
@@ -120,8 +121,13 @@ record ForegroundMember(
         systemd.send("STATUS=waiting for a quorum");
         Runnable announce =
                 () -> {
-                    // Tools that launch etcd wait for this exact line.
-                    LoggerFactory.getLogger(Server.class).info("ready to serve client requests");
+                    // Tools that launch etcd wait for these exact lines. They take the first as
+                    // proof that the member has not been removed.
+                    var log = LoggerFactory.getLogger(Server.class);
+                    if (server.state().membership().members().size() > 1) {
+                        log.info("established TCP streaming connection with remote peer");
+                    }
+                    log.info("ready to serve client requests");
                     systemd.send("READY=1", "STATUS=");
                 };
         var _ = server.ready().thenRunAsync(announce, Thread.ofPlatform().daemon()::start);
@@ -131,7 +137,7 @@ record ForegroundMember(
         Runnable shutDown =
                 () -> {
                     LoggerFactory.getLogger(Server.class)
-                            .info("shutting down: this member was removed from its cluster");
+                            .warn("the member has been permanently removed from the cluster");
                     server.close();
                 };
         var _ = server.removed().thenRunAsync(shutDown, Thread.ofPlatform()::start);
@@ -204,6 +210,7 @@ record ForegroundMember(
     }
 
     private static CommandLineFailure cannotStart(StartException failure) {
+        Logging.fatal(String.valueOf(failure.getMessage()));
         Logging.flush();
         return CommandLineFailure.failed(String.valueOf(failure.getMessage()), failure);
     }

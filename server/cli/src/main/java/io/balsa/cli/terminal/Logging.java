@@ -2,9 +2,11 @@ package io.balsa.cli.terminal;
 
 import ch.qos.logback.classic.LoggerContext;
 
+import io.balsa.server.Server;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.Audit;
 import io.balsa.server.config.Settings;
+import io.balsa.server.telemetry.logging.JsonLines;
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
 import io.netty.util.internal.logging.Slf4JLoggerFactory;
@@ -102,6 +104,13 @@ public final class Logging {
     private static void setLevel(String logger, String level) {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             context.getLogger(logger).setLevel(ch.qos.logback.classic.Level.toLevel(level));
+        }
+    }
+
+    /// Logs why a member ends, if its log is JSON: scripts that launch etcd look for this level.
+    public static void fatal(String reason) {
+        if ("json".equals(System.getProperty(FORMAT))) {
+            LoggerFactory.getLogger(Server.class).error(JsonLines.FATAL, reason);
         }
     }
 

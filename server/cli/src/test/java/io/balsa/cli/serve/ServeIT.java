@@ -20,6 +20,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -67,10 +68,10 @@ class ServeIT {
             assertThat(member.exitCode()).isZero();
             for (var line : lines) {
                 var object = OutputJson.parse(line);
-                assertThat(object.get("timestamp").isNumber()).isTrue();
-                assertThat(object.get("level").asText()).matches("DEBUG|INFO|WARN|ERROR");
-                assertThat(object.get("loggerName").asText()).contains(".");
-                assertThat(object.get("formattedMessage").asText()).isNotEmpty();
+                assertThat(Instant.parse(object.get("ts").asText())).isInThePast();
+                assertThat(object.get("level").asText()).matches("debug|info|warn|error");
+                assertThat(object.get("caller").asText()).contains(".");
+                assertThat(object.get("msg").asText()).isNotEmpty();
             }
         }
     }
