@@ -363,6 +363,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
     private final class Output implements HttpExchange.Output {
         private final ChannelHandlerContext context;
         private final HttpExchange exchange;
+        private volatile @Nullable WebSocket socket;
         private boolean isLast;
 
         Output(ChannelHandlerContext context, HttpExchange exchange) {
@@ -400,6 +401,11 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         /// HTTP/1.0 has no chunked encoding: closing the connection ends the body.
         @Override
         public void begin(HttpMessage head) {
+            socket = exchange.upgrade(context, head);
+            if (socket != null) {
+                isLast = true;
+                return;
+            }
             var hasChunks = exchange.version().equals(HTTP_1_1);
             HttpUtil.setTransferEncodingChunked(head, hasChunks);
             setKeepAlive(head, hasChunks);
@@ -418,12 +424,21 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
 
         @Override
         public void write(ByteBuf chunk, Runnable onWritten) {
-            context.writeAndFlush(new DefaultHttpContent(chunk)).addListener(_ -> onWritten.run());
+            var upgraded = socket;
+            context.writeAndFlush(
+                            upgraded == null
+                                    ? new DefaultHttpContent(chunk)
+                                    : upgraded.frame(chunk))
+                    .addListener(_ -> onWritten.run());
         }
 
         @Override
         public void end() {
-            finish(context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT));
+            var upgraded = socket;
+            finish(
+                    upgraded == null
+                            ? context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT)
+                            : upgraded.end());
         }
 
         private void finish(ChannelFuture sent) {

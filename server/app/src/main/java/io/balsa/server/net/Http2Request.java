@@ -17,6 +17,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
@@ -86,6 +87,7 @@ final class Http2Request implements Http2Exchange, HttpExchange.Output {
 
     private HttpRequest head(Http2Headers headers) throws Http2Exception, HttpRejection {
         try {
+            headers.remove(HttpHeaderNames.UPGRADE); // Only HTTP/1.1 has it.
             return HttpConversionUtil.toHttpRequest(stream.id(), headers, true);
         } catch (IllegalArgumentException malformed) {
             throw new HttpRejection(400, "malformed request: " + malformed.getMessage());

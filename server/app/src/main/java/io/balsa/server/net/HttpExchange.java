@@ -26,6 +26,7 @@ import io.balsa.server.service.request.CallerCredentials;
 import io.balsa.server.service.request.RequestMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
@@ -67,6 +68,8 @@ final class HttpExchange implements RequestMemory {
     static final HttpResponse REQUEST_TIMEOUT =
             HttpResponse.error(
                     408, "the request did not arrive completely within the request timeout");
+
+    private static final String UPGRADE = "upgrade";
 
     private static final int GOOD_PART_BYTES = 8 << 10;
 
@@ -145,16 +148,21 @@ final class HttpExchange implements RequestMemory {
         checkReadable(head);
         checkSupported(head);
         this.head = head;
-        this.method = HttpMethod.named(head.method().name()).orElseThrow(() -> unknown(head));
+        var named = HttpMethod.named(head.method().name()).orElseThrow(() -> unknown(head));
         try {
             this.target = HttpTarget.parse(head.uri());
         } catch (IllegalArgumentException wrong) {
             throw new HttpRejection(400, String.valueOf(wrong.getMessage()));
         }
-        if (target.isAsterisk() && method != HttpMethod.OPTIONS) {
+        if (target.isAsterisk() && named != HttpMethod.OPTIONS) {
             throw new HttpRejection(400, "the request target * is valid only for OPTIONS");
         }
         this.headers = headers(head);
+        // As in etcd, a WebSocket stands for a POST. Only that has the header.
+        var isWebSocket = WebSocket.isUpgrade(head) && target.path().startsWith("/v3");
+        this.method = isWebSocket ? HttpMethod.POST : named;
+        headers.compute(UPGRADE, (_, _) -> isWebSocket ? "websocket" : null);
+        headers.computeIfAbsent("authorization", _ -> isWebSocket ? WebSocket.token(head) : null);
         var session = client.tlsSession();
         var credentials = CallerCredentials.of(headers, session, client.address());
         this.owner = client.classify(method + " " + target.path(), credentials);
@@ -308,9 +316,23 @@ final class HttpExchange implements RequestMemory {
     private void stream(HttpMessage first, StreamedBody rest, Output output) {
         var _ = lost.thenRun(this::release);
         if (!lost.isDone()) {
-            output.begin(first);
             streamed = new Chunks(output, rest);
+            output.begin(first);
             rest.begin(streamed);
+        }
+    }
+
+    /// Responds with `response` and changes the protocol, if the request is for a WebSocket.
+    @Nullable WebSocket upgrade(ChannelHandlerContext context, HttpMessage response) {
+        return headers.containsKey(UPGRADE)
+                ? new WebSocket(context, head, response, this, client)
+                : null;
+    }
+
+    /// See [StreamedBody#receive].
+    void receive(ByteBuffer message, Runnable next) {
+        if (streamed != null) {
+            streamed.source.receive(message, next);
         }
     }
 

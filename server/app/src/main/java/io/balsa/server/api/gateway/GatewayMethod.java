@@ -20,6 +20,7 @@ import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -61,7 +62,13 @@ record GatewayMethod<Q, A>(
 
     /// Reads the messages of a call.
     Gateway.PreparedCall read(HttpRequest http) throws BadRequest {
-        var requests = requests(http);
+        if (http.header("upgrade").isPresent()) {
+            if (definition.getMethodDescriptor().getType().serverSendsOneMessage()) {
+                throw new BadRequest("only streams have a WebSocket: use POST");
+            }
+            return caller -> startWebSocket(http, caller);
+        }
+        var requests = requests(http.body());
         return caller -> start(http, requests, caller);
     }
 
@@ -82,9 +89,29 @@ record GatewayMethod<Q, A>(
         return client.response().toCompletableFuture();
     }
 
+    private CompletableFuture<HttpResponse> startWebSocket(HttpRequest http, CallerContext caller) {
+        if (!http.connection().memory().stayOpen(0)) {
+            return completedFuture(GatewayErrors.response(TOO_MANY_STREAMS));
+        }
+        var client = new ResponseStream<>(writer, JsonEncoding.LINES, caller, http.connection());
+        var call =
+                new InProcessCall<>(
+                        definition.getMethodDescriptor(), http.connection(), List.of(), client);
+        client.switchToWebSocket((message, next) -> {
+            try {
+                call.add(requests(message), next);
+            } catch (BadRequest wrong) {
+                client.reject(Status.INVALID_ARGUMENT.withDescription(wrong.getMessage()));
+            }
+        });
+        call.keepOpen();
+        call.start(definition.getServerCallHandler(), metadata(http));
+        return client.response().toCompletableFuture();
+    }
+
     /// Without a body, a method that takes one message gets an empty one.
-    private List<Q> requests(HttpRequest http) throws BadRequest {
-        var messages = RequestReader.read(http.body(), emptyRequest);
+    private List<Q> requests(ByteBuffer body) throws BadRequest {
+        var messages = RequestReader.read(body, emptyRequest);
         if (definition.getMethodDescriptor().getType().clientSendsOneMessage()) {
             if (messages.size() > 1) {
                 throw new BadRequest("unexpected content after the JSON object");

@@ -75,6 +75,10 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
     /// Whether the service has been told that no more requests follow. Confined to the event loop.
     private boolean isComplete;
 
+    /// What to do once the service has taken all requests; null if no more will come. Confined to
+    /// the event loop.
+    private @Nullable Runnable onTaken;
+
     /// @param requests everything that the client sends
     InProcessCall(
             MethodDescriptor<Q, A> method,
@@ -86,6 +90,26 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
         this.requests = new ArrayDeque<>(requests);
         this.client = client;
         this.memory = Context.current().withValue(GrpcCalls.MEMORY, connection.memory());
+    }
+
+    /// Lets [#add] send the requests. Call it before [#start].
+    void keepOpen() {
+        onTaken = () -> {};
+    }
+
+    /// Sends further requests. Must run on the event loop.
+    void add(List<Q> more, Runnable next) {
+        if (onTaken == null) {
+            next.run(); // The method has its one request.
+            return;
+        }
+        requests.addAll(more);
+        onTaken = next;
+        if (method.getType().clientSendsOneMessage()) {
+            onTaken = null;
+            next.run();
+        }
+        deliver();
     }
 
     /// Calls the service. Must run on the event loop.
@@ -130,7 +154,11 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
             wanted.decrementAndGet();
             service.onMessage(requests.remove());
         }
-        if (service != null && isActive() && requests.isEmpty() && !isComplete) {
+        var next = onTaken;
+        if (next != null && requests.isEmpty()) {
+            keepOpen();
+            next.run();
+        } else if (service != null && isActive() && requests.isEmpty() && !isComplete) {
             isComplete = true;
             // Methods with one request are called now.
             memory.run(service::onHalfClose);

@@ -24,10 +24,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 
 /// The HTTP response to a server-streaming call. Each message is one line, such as
 /// `{"result":{"created":true}}`, and one chunk, because some clients parse each chunk separately.
@@ -70,6 +72,8 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody, 
     private volatile CompletableFuture<Boolean> pieceTaken =
             CompletableFuture.completedFuture(true);
 
+    private volatile BiConsumer<ByteBuffer, Runnable> receiver = (_, _) -> {};
+
     // Used by these steps only.
     private boolean isDone;
     private boolean isWithinMessage;
@@ -98,6 +102,23 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody, 
     @Override
     public void begin(Output output) {
         body.complete(output);
+    }
+
+    /// Responds at once. `messages` takes what [#receive] gets.
+    void switchToWebSocket(BiConsumer<ByteBuffer, Runnable> messages) {
+        receiver = messages;
+        response.complete(new HttpResponse(101, Map.of(), ByteBuffer.allocate(0), this));
+    }
+
+    @Override
+    public void receive(ByteBuffer message, Runnable next) {
+        receiver.accept(message, next);
+    }
+
+    /// Ends the call on the client's side.
+    void reject(Status status) {
+        onEnd(status);
+        requireNonNull(service).cancel();
     }
 
     /// The connection has closed, so the body is no longer needed.

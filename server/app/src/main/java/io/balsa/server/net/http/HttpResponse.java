@@ -68,6 +68,10 @@ public record HttpResponse(
         /// [Output#isWritable] has become true again.
         void onWritable();
 
+        /// Takes a message from the WebSocket that carries this body, on the event loop. The next
+        /// follows once `next` has run.
+        default void receive(ByteBuffer message, Runnable next) {}
+
         /// Writes the chunks. Thread-safe. Calls have no effect after the end, or once the client
         /// has disconnected.
         interface Output {

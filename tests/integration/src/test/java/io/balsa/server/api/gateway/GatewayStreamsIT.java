@@ -1,15 +1,28 @@
 package io.balsa.server.api.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.MINUTES;
 
 import io.balsa.server.Server;
 import io.balsa.server.TestHttpClient;
 import io.balsa.testkit.TestCluster;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.UnaryOperator;
 
 /// What the gateway's streams need from a real connection.
 class GatewayStreamsIT {
@@ -30,6 +43,113 @@ class GatewayStreamsIT {
         }
         assertThat(http.post(server, "/v3/lease/keepalive", "")).isEqualTo("200 ");
         assertThat(http.post(server, "/v3/lease/keepalive", "{'ID':'x'}")).startsWith("400 ");
+    }
+
+    @Test
+    void aWebSocketCarriesRequestsAndResponses() throws Exception {
+        var server = members.alone();
+        try (var watch = new Messages(server, "/v3/watch", builder -> builder)) {
+            watch.send(ALL);
+            assertThat(watch.next()).contains("\"created\":true").endsWith("}}");
+            var large = "A".repeat(1_600_000);
+            http.postJson(server, "/v3/kv/put", "{'key':'YQ==','value':'%s'}".formatted(large));
+            assertThat(watch.next()).startsWith("{\"result\":").contains(large).endsWith("}}");
+            watch.send("{'cancel_request':{}}");
+            assertThat(watch.next()).contains("\"canceled\":true");
+            watch.send(ALL);
+            assertThat(watch.next()).contains("\"watch_id\":\"1\"");
+
+            watch.send("{'create_request':1}");
+
+            assertThat(watch.next()).startsWith("{\"error\":").contains("must be an object");
+            assertThat(watch.next()).isEqualTo("closed 1000");
+        }
+        TestCluster.await(() -> metric(server, "watch_watchers") == 0);
+    }
+
+    @Test
+    void aWebSocketIsCheckedLikeAnyRequest() throws Exception {
+        var server = members.alone();
+        assertThatThrownBy(() ->
+                        new Messages(
+                                server,
+                                "/v3/watch",
+                                builder -> builder.header("origin", "http://other.test")))
+                .hasStackTraceContaining("403");
+        assertThatThrownBy(() -> new Messages(server, "/v3/kv/put", builder -> builder))
+                .hasStackTraceContaining("400");
+        http.postJson(server, "/v3/auth/user/add", "{'name':'root','password':'x'}");
+        http.postJson(server, "/v3/auth/user/grant", "{'user':'root','role':'root'}");
+        http.postJson(server, "/v3/auth/enable", "{}");
+        var token =
+                http.postJson(server, "/v3/auth/authenticate", "{'name':'root','password':'x'}")
+                        .get("token")
+                        .asText();
+
+        try (var anonymous = new Messages(server, "/v3/watch", builder -> builder);
+                var root =
+                        new Messages(
+                                server,
+                                "/v3/watch",
+                                builder -> builder.subprotocols("Bearer", token))) {
+            anonymous.send(ALL);
+            root.send(ALL);
+            assertThat(anonymous.next()).contains("user name is empty");
+            assertThat(root.next()).endsWith("\"created\":true}}");
+
+            root.send(" ".repeat(9_000));
+            assertThat(root.next()).startsWith("closed");
+        }
+    }
+
+    /// The JDK's WebSocket client.
+    private static final class Messages implements WebSocket.Listener, AutoCloseable {
+        private final HttpClient client = HttpClient.newHttpClient();
+        private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
+        private final StringBuilder parts = new StringBuilder();
+        private final WebSocket socket;
+
+        Messages(Server server, String path, UnaryOperator<WebSocket.Builder> options) {
+            var uri = URI.create("ws://" + server.clientAddress() + path);
+            socket = options.apply(client.newWebSocketBuilder()).buildAsync(uri, this).join();
+            socket.request(Long.MAX_VALUE / 2);
+        }
+
+        void send(String json) {
+            socket.sendText(json.replace('\'', '"'), true).join();
+        }
+
+        String next() throws InterruptedException {
+            return requireNonNull(received.poll(1, MINUTES));
+        }
+
+        @Override
+        public @Nullable CompletionStage<?> onText(
+                WebSocket from, CharSequence part, boolean isLast) {
+            parts.append(part);
+            if (isLast) {
+                received.add(parts.toString());
+                parts.setLength(0);
+            }
+            return null;
+        }
+
+        @Override
+        public @Nullable CompletionStage<?> onClose(WebSocket from, int status, String reason) {
+            received.add("closed " + status);
+            return null;
+        }
+
+        @Override
+        public void onError(WebSocket from, Throwable failure) {
+            received.add("closed by " + failure);
+        }
+
+        @Override
+        public void close() {
+            socket.abort();
+            client.shutdownNow();
+        }
     }
 
     /// Reading pauses after a pipelined request. Only epoll still reports the disconnect then.
