@@ -558,7 +558,11 @@ record Rules(Intent intent, Survey survey) {
         } else if (!hasAsked()) {
             var addresses = addressesToAsk(member);
             var request = JoinRequest.newBuilder().setCaller(member.description()).build();
-            return addresses.isEmpty() ? new Resume(committed, "") : new Ask(addresses, request);
+            // A founder that has stopped before it bootstrapped must begin again, also if alone.
+            var isSettled = !state.membership().isEmpty() || !(intent.way() instanceof Discovery);
+            return addresses.isEmpty() && isSettled
+                    ? new Resume(committed, "")
+                    : new Ask(addresses, request);
         }
         var step = intent.way() instanceof Discovery way ? rejoin(member, way) : null;
         if (step == null && hasLostItsDisk(member, committed)) {

@@ -14,6 +14,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
@@ -105,6 +106,23 @@ class EveryStartTest {
             }
         }
         softly.assertAll();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"IDS", "LIST", "DISCOVERY"})
+    void aSingleMemberFoundsItsClusterWhereverItsFirstStartCrashes(Way way) throws Exception {
+        var deployment = new Deployment(members, way, History.ALONE);
+        var member = deployment.first;
+        for (var nanos = 1_000L; nanos < 100_000_000; nanos *= 2) {
+            member.crash();
+            member.wipe();
+            member.start();
+            members.advance(Duration.ofNanos(nanos));
+            member.crash();
+            member.start();
+
+            members.await(() -> deployment.serves(member));
+        }
     }
 
     private SimulatedServer foreignMember() {
