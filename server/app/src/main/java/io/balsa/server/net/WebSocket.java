@@ -1,5 +1,7 @@
 package io.balsa.server.net;
 
+import static io.balsa.server.net.http.HttpResponse.StreamedBody.MESSAGE_BYTES_MAX;
+
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.balsa.raft.http.RequestDecoder;
@@ -26,10 +28,10 @@ import io.netty.handler.codec.http.websocketx.WebSocket13FrameDecoder;
 import io.netty.handler.codec.http.websocketx.WebSocket13FrameEncoder;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
-import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -41,9 +43,6 @@ import java.util.Queue;
 /// requests. Confined to the connection's event loop, except for [#frame].
 @SuppressWarnings("FutureReturnValueIgnored") // See Http11Connection.
 final class WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> {
-    /// A message is parsed on the event loop.
-    private static final int MESSAGE_BYTES_MAX = 8 << 10;
-
     /// The approximate memory of a waiting message, in addition to its bytes.
     private static final int MESSAGE_BYTES = 64;
 
@@ -56,6 +55,9 @@ final class WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> {
 
     /// What is left of one read. There is no other until it is empty.
     private final Queue<byte[]> waiting = new ArrayDeque<>();
+
+    /// Its memory is part of the stream's.
+    private final ByteArrayOutputStream arriving = new ByteArrayOutputStream();
 
     private final Reservation waitingMemory;
     private boolean isDelivering;
@@ -82,9 +84,7 @@ final class WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> {
             response.headers().set(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL, BEARER);
         }
         http.writeAndFlush(response);
-        http.pipeline()
-                .addBefore(http.name(), null, new WebSocketFrameAggregator(MESSAGE_BYTES_MAX))
-                .addBefore(http.name(), null, this);
+        http.pipeline().addBefore(http.name(), null, this);
         http.pipeline()
                 .replace(HttpResponseEncoder.class, null, new WebSocket13FrameEncoder(false));
         http.pipeline()
@@ -142,6 +142,9 @@ final class WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, WebSocketFrame frame) {
+        if (!context.channel().isActive()) {
+            return; // The rest of a read, after a close.
+        }
         if (client.throttle().countRequest() || !exchange.isTrusted()) {
             client.throttle().penalize(1);
         }
@@ -150,7 +153,19 @@ final class WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> {
             case PingWebSocketFrame _ when context.channel().isWritable() ->
                     context.writeAndFlush(new PongWebSocketFrame(frame.content().retain()));
             case PingWebSocketFrame _, PongWebSocketFrame _ -> {}
-            default -> keep(ByteBufUtil.getBytes(frame.content()));
+            default -> collect(frame);
+        }
+    }
+
+    private void collect(WebSocketFrame fragment) {
+        if (arriving.size() + fragment.content().readableBytes() > MESSAGE_BYTES_MAX) {
+            close(WebSocketCloseStatus.MESSAGE_TOO_BIG);
+            return;
+        }
+        arriving.writeBytes(ByteBufUtil.getBytes(fragment.content()));
+        if (fragment.isFinalFragment()) {
+            keep(arriving.toByteArray());
+            arriving.reset();
         }
     }
 
@@ -180,6 +195,14 @@ final class WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> {
     private void close(WebSocketCloseStatus status) {
         http.writeAndFlush(new CloseWebSocketFrame(status));
         http.close();
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof ClientConnection.Drain) {
+            close(WebSocketCloseStatus.ENDPOINT_UNAVAILABLE);
+        }
+        context.fireUserEventTriggered(event);
     }
 
     @Override

@@ -90,7 +90,7 @@ record GatewayMethod<Q, A>(
     }
 
     private CompletableFuture<HttpResponse> startWebSocket(HttpRequest http, CallerContext caller) {
-        if (!http.connection().memory().stayOpen(0)) {
+        if (!http.connection().memory().stayOpen(HttpResponse.StreamedBody.ARRIVING_BYTES_MAX)) {
             return completedFuture(GatewayErrors.response(TOO_MANY_STREAMS));
         }
         var client = new ResponseStream<>(writer, JsonEncoding.LINES, caller, http.connection());

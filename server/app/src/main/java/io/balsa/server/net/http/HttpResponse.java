@@ -62,6 +62,13 @@ public record HttpResponse(
     /// A response body that is streamed for as long as its client keeps reading. The port calls it
     /// on the connection's event loop, so it must not block.
     public interface StreamedBody {
+        /// The limit for [#receive], which parses on the event loop.
+        int MESSAGE_BYTES_MAX = 8 << 10;
+
+        /// What a WebSocket may hold of a message that is arriving: its fragments, in a buffer that
+        /// grows by doubling, and a partial frame.
+        int ARRIVING_BYTES_MAX = 3 * MESSAGE_BYTES_MAX;
+
         /// Called once the status and headers have been written. Chunks may follow.
         void begin(Output output);
 

@@ -56,7 +56,8 @@ class GatewayStreamsIT {
             assertThat(watch.next()).startsWith("{\"result\":").contains(large).endsWith("}}");
             watch.send("{'cancel_request':{}}");
             assertThat(watch.next()).contains("\"canceled\":true");
-            watch.send(ALL);
+            watch.socket.sendText("{\"create_request\":", false).join();
+            watch.send("{'key':'YQ=='}}");
             assertThat(watch.next()).contains("\"watch_id\":\"1\"");
 
             watch.send("{'create_request':1}");
@@ -97,8 +98,19 @@ class GatewayStreamsIT {
             assertThat(anonymous.next()).contains("user name is empty");
             assertThat(root.next()).endsWith("\"created\":true}}");
 
-            root.send(" ".repeat(9_000));
-            assertThat(root.next()).startsWith("closed");
+            root.socket.sendText(" ".repeat(5_000), false).join();
+            root.send(" ".repeat(5_000));
+            assertThat(root.next()).isEqualTo("closed 1009");
+        }
+    }
+
+    @Test
+    void closesAnIdleWebSocketWhenTheMemberStops() throws Exception {
+        var server = members.alone();
+        try (var idle = new Messages(server, "/v3/election/observe", builder -> builder)) {
+            server.close();
+
+            assertThat(idle.next()).isEqualTo("closed 1001");
         }
     }
 
