@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.encoder.EncoderBase;
-import ch.qos.logback.core.encoder.JsonEscapeUtil;
 
 import io.balsa.raft.transport.PrintableText;
 
@@ -44,7 +43,8 @@ public final class JsonLines extends EncoderBase<ILoggingEvent> {
     }
 
     private static String quoted(Object text) {
-        return '"' + PrintableText.of(JsonEscapeUtil.jsonEscapeString(String.valueOf(text))) + '"';
+        var escaped = String.valueOf(text).replace("\\", "\\\\").replace("\"", "\\\"");
+        return '"' + PrintableText.of(escaped) + '"';
     }
 
     @Override
