@@ -181,7 +181,9 @@ fill
 grep -q 'database space exceeded' "$work_dir/full" && ok 'puts are rejected' || fail 'puts are still accepted'
 works 'there is an alarm' 'alarm:NOSPACE' alarm list
 works 'the status shows the alarm' 'alarm:NOSPACE' endpoint status -w json
-ctl alarm disarm >/dev/null && ok 'the alarm can be disarmed' || fail 'it cannot be disarmed'
+works 'the alarm can be disarmed' 'alarm:NOSPACE' alarm disarm
+fill
+works 'the alarm is back' 'alarm:NOSPACE' alarm list
 ctl compaction --physical "$(ctl del --prefix fill/ -w json | sed -E 's/.*"revision":([0-9]+).*/\1/')" >/dev/null
 [ -z "$(ctl alarm list)" ] && ok 'deleting and compacting keys clears the alarm' || fail 'the alarm stays'
 works 'puts are accepted again' OK put a b

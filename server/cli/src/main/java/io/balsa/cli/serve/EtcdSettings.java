@@ -350,7 +350,9 @@ final class EtcdSettings {
         put(Settings.HTTP_HOSTS, names);
         if (!hosts.contains("*")) {
             notes.add(
-                    "--host-whitelist: IP addresses, the members' names and private names are"
+                    "--host-whitelist: IP addresses, the members' names, private names"
+                            + " and"
+                            + " POSTs without an Origin are"
                             + " allowed too, because DNS rebinding cannot use them");
         }
     }

@@ -85,7 +85,6 @@ public final class AuthEdit {
         if (!root.roles().contains(AuthRole.ROOT)) {
             return Problem.ROOT_ROLE_MISSING;
         }
-        // Until now, any client could read the old key in a snapshot.
         tokenKey = isEnabled ? tokenKey : key;
         isEnabled = true;
         return initTokenKey(key);
