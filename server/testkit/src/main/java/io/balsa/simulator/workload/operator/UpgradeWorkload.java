@@ -3,6 +3,7 @@ package io.balsa.simulator.workload.operator;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.raft.model.MemberId;
+import io.balsa.server.config.Settings;
 import io.balsa.server.service.store.ClusterVersion;
 import io.balsa.simulator.cluster.CommittedMemberships;
 import io.balsa.simulator.cluster.SimulatedApiClient;
@@ -104,7 +105,10 @@ public final class UpgradeWorkload implements Workload {
     private void upgrade(SimulatedServer member) {
         cluster.setVersionOfNewMachines(NEW);
         member.narrate("is upgraded");
-        member.configure(context.settings().of(member.id().value(), 1));
+        // A machine that is still asking for its id must not be given one.
+        if (member.identity() != null || member.config().values().has(Settings.NODE_ID)) {
+            member.configure(context.settings().of(member.id().value(), 1));
+        }
         member.install(NEW);
         if (replacesDisks && context.faults().replaceDisk(member)) {
             awaitHealth(member, POLLS_MAX);
