@@ -55,7 +55,7 @@ class CarelessApplicationIT {
     private void aFailedStartDoesNotClaimTheDirectory() throws Exception {
         var first = cluster.member(1);
         assertThatThrownBy(() -> ShellCommand.run(command(9, first.dataDirectory())))
-                .hasMessageContaining("IllegalStateException: a member needs an address");
+                .hasMessageContaining("IllegalStateException: the builder needs an address");
 
         for (var member : cluster.members()) {
             start(member);
