@@ -125,8 +125,8 @@ class KeyValueBugsTest {
                         "the quota counts keys instead of bytes",
                         STORE + "StoreSpace.java",
                         new Change(
-                                "var sizeBytes = sizeBytes();",
-                                "var sizeBytes = store.latest().size();")),
+                                "Math.max(sizeBytes(),",
+                                "Math.max(store.latest().size(),")),
                 NoSpaceIsEnforced.class);
     }
 

@@ -74,7 +74,7 @@ public record AccessRules(
         var next = new AccessRules(revision + 1, isOn, new TreeMap<>(users), new TreeMap<>(roles));
         next.editUsers(change, passwords);
         next.editRoles(change);
-        if (change instanceof AuthChange.RotateTokenKey || (isOn && !isEnabled)) {
+        if (change instanceof AuthChange.RotateTokenKey || (isEnabled && !isOn)) {
             next.users.replaceAll(
                     (_, user) -> new Account(user.password, next.revision, user.roles));
         }
