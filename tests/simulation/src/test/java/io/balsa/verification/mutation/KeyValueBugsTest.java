@@ -124,9 +124,7 @@ class KeyValueBugsTest {
                 PlantedBug.inFile(
                         "the quota counts keys instead of bytes",
                         STORE + "StoreSpace.java",
-                        new Change(
-                                "Math.max(sizeBytes(),",
-                                "Math.max(store.latest().size(),")),
+                        new Change("Math.max(sizeBytes(),", "Math.max(store.latest().size(),")),
                 NoSpaceIsEnforced.class);
     }
 

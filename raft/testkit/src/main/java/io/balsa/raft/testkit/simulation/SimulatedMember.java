@@ -19,6 +19,7 @@ import io.balsa.raft.testkit.checker.CheckedSnapshotStore;
 import io.balsa.raft.testkit.checker.MembershipHistory;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.fault.FaultTarget;
+import io.balsa.raft.testkit.world.InjectedReadError;
 import io.balsa.raft.testkit.world.ReadFaults;
 import io.balsa.raft.testkit.world.SimulatedMachine;
 import io.balsa.raft.testkit.world.SimulatedRuntime;
@@ -399,12 +400,17 @@ final class SimulatedMember<R> implements FaultTarget {
             return;
         }
         var cause = reason instanceof CompletionException ? reason.getCause() : reason;
-        if ((hasBadReads && cause instanceof IOException) || isDiskFaultOfStateMachine(cause)) {
+        if (isBadRead(cause) || isDiskFaultOfStateMachine(cause)) {
             narrate("stops because of its disk");
             crash();
         } else {
             group.checker().fail(new Violation("NoUnexpectedStop", id + " stopped: " + reason));
         }
+    }
+
+    /// The disk may work again by the time that the member has stopped.
+    private boolean isBadRead(@Nullable Throwable cause) {
+        return cause instanceof InjectedReadError || (hasBadReads && cause instanceof IOException);
     }
 
     /// Unlike the log, a state machine cannot wait for a faulty disk.
@@ -413,8 +419,7 @@ final class SimulatedMember<R> implements FaultTarget {
             return false;
         }
         for (var cause = reason.getCause(); cause != null; cause = cause.getCause()) {
-            if (cause instanceof DiskFullException
-                    || (hasBadReads && cause instanceof IOException)) {
+            if (cause instanceof DiskFullException || isBadRead(cause)) {
                 return true;
             }
         }
