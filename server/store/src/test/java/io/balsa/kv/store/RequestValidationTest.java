@@ -50,7 +50,7 @@ class RequestValidationTest {
 
     @Test
     void aCommandMayHaveTheLimitAndNoByteMore() {
-        var bytes = (int) CommandFormat.size(put("k", "v"), null);
+        var bytes = CommandFormat.size(put("k", "v"), null);
         var exact = new RequestValidation(new KvLimits(bytes, 4, WorkLimits.DEFAULT));
 
         assertThat(exact.problem(put("k", "v"), null)).isEmpty();
