@@ -558,7 +558,7 @@ record Rules(Intent intent, Survey survey) {
         } else if (!hasAsked()) {
             var addresses = addressesToAsk(member);
             var request = JoinRequest.newBuilder().setCaller(member.description()).build();
-            // A founder that has stopped before it bootstrapped must begin again, also if alone.
+            // One that has stopped before it bootstrapped must begin again, also if alone.
             var isSettled = !state.membership().isEmpty() || !(intent.way() instanceof Discovery);
             return addresses.isEmpty() && isSettled
                     ? new Resume(committed, "")
