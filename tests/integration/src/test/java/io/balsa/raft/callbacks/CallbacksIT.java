@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 import java.io.IOException;
+import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -82,7 +83,8 @@ class CallbacksIT {
         var methods = new ArrayList<String>();
         for (var type : publicTypes()) {
             var name = type.getName().replaceAll(".*\\.", "").replace('$', '.');
-            if (type.isInterface() && !NO_CALLBACKS.contains(name)) {
+            var isPublic = Modifier.isPublic(type.getModifiers());
+            if (type.isInterface() && isPublic && !NO_CALLBACKS.contains(name)) {
                 Stream.of(type.getDeclaredMethods())
                         .forEach(method -> methods.add(name + "#" + method.getName()));
             }
