@@ -39,7 +39,7 @@ class ReloadTest {
     void nospaceEndsWhenAMajorityHasRaisedTheirQuota() throws Exception {
         var servers = members.three(Map.of("limits.store_bytes_max", "100000"));
         var client = new StoreClient(members, members.leader(servers));
-        for (var i = 0; i < 10; i++) {
+        for (var i = 0; i < 9; i++) {
             client.put("key", VALUE);
         }
         members.advance(Duration.ofSeconds(1)); // The voters replicate their quotas.

@@ -4,6 +4,7 @@ import static io.balsa.wire.v1.ClusterHealth.Status.DEGRADED;
 import static io.balsa.wire.v1.ClusterHealth.Status.UNAVAILABLE;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Objects.requireNonNull;
 
@@ -220,7 +221,7 @@ class ClusterHealthTest {
                 .containsExactly("The store has reached 91% of limits.store_bytes_max.");
         assertThat(health(server).getStatus()).isEqualTo(DEGRADED);
 
-        client.put("last", VALUE);
+        assertThatThrownBy(() -> client.put("last", VALUE)).hasMessageContaining("space exceeded");
         var full = healthAfter(2, server);
         assertThat(summary(full)).isEqualTo("UNAVAILABLE 0, NO_SPACE 1");
         assertThat(full.getProblems(0).getRemedy()).startsWith("Compact the history");
