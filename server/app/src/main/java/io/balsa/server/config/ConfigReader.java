@@ -91,8 +91,7 @@ public final class ConfigReader {
             values.reject(
                     CLIENT_LISTEN,
                     "http.listen_addr must differ from node.listen_addr: clients and peers"
-                            + " use"
-                            + " separate ports");
+                            + " use separate ports");
         }
         if (values.get(REMOVE_DEAD_AFTER).isPositive() && !values.get(AUTOPILOT)) {
             values.reject(
@@ -102,9 +101,8 @@ public final class ConfigReader {
             values.reject(
                     RESTORE_FROM,
                     "restore.from requires --join and --expect, by which a member without"
-                            + " data"
-                            + " finds out whether its cluster still exists. A single member lists"
-                            + " its own address, and expects 1");
+                            + " data finds out whether its cluster still exists. A single member"
+                            + " lists its own address, and expects 1");
         }
         values.throwProblems();
         return config;
@@ -121,8 +119,7 @@ public final class ConfigReader {
             values.reject(
                     PEER_LISTEN,
                     "node.listen_addr: peers know each other as host:port, so a Unix"
-                            + " socket"
-                            + " needs such a name, as in unix://localhost:2380");
+                            + " socket needs such a name, as in unix://localhost:2380");
         }
         values.derive(PEER_ADVERTISE, listen.toString());
         var advertised = listen;
@@ -168,8 +165,7 @@ public final class ConfigReader {
             values.reject(
                     ELECTION_TIMEOUT_MAX,
                     "election_timeout_ms must be less than election_timeout_max_ms:"
-                            + " without"
-                            + " randomized timeouts, elections end in split votes");
+                            + " without randomized timeouts, elections end in split votes");
         }
     }
 
@@ -188,21 +184,18 @@ public final class ConfigReader {
             values.reject(
                     NODE_ID,
                     SOURCES
-                            + " determine the ids and who bootstraps: remove"
-                            + " node.node_id,"
+                            + " determine the ids and who bootstraps: remove node.node_id,"
                             + " cluster.peers, cluster.id and cluster.bootstrap");
         } else if (joins && bootstraps) {
             values.reject(
                     JOIN,
                     "cluster.join and cluster.bootstrap are mutually exclusive: a member"
-                            + " either"
-                            + " bootstraps a cluster or joins one");
+                            + " either bootstraps a cluster or joins one");
         } else if (joins && peers.isEmpty() && !hasSource) {
             values.reject(
                     JOIN,
                     "cluster.join requires members of the cluster: list them"
-                            + " under"
-                            + " [[cluster.peers]], or use --join instead");
+                            + " under [[cluster.peers]], or use --join instead");
         } else if (id != null && !joins) {
             values.reject(
                     CLUSTER_ID, "cluster.id applies only to a joining member: set cluster.join");
@@ -237,8 +230,7 @@ public final class ConfigReader {
             values.reject(
                     JOIN_ADDRESSES,
                     ("the other members could not connect to this one at %s:"
-                                    + " set"
-                                    + " node.listen_addr or node.advertise_addr")
+                                    + " set node.listen_addr or node.advertise_addr")
                             .formatted(own));
         }
         return discovery;

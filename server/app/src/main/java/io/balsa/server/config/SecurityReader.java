@@ -166,10 +166,8 @@ final class SecurityReader {
                     values.reject(
                             key,
                             key
-                                    + " needs tls.cert_file, tls.key_file"
-                                    + " and"
-                                    + " tls.trusted_ca_file: client certificates require"
-                                    + " TLS and a CA to verify them"));
+                                    + " needs tls.cert_file, tls.key_file and tls.trusted_ca_file:"
+                                    + " client certificates require TLS and a CA to verify them"));
         }
         if (!hasTls) {
             expectPlaintext(CLIENT);
@@ -220,14 +218,12 @@ final class SecurityReader {
             values.reject(
                     PEER_VERIFY,
                     "peer_tls.verify must be \"none\" with peer_tls.auto: members cannot"
-                            + " verify"
-                            + " each other's generated certificates");
+                            + " verify each other's generated certificates");
         } else if (files.authorities() == null) {
             values.reject(
                     PEER_CERT_FILE,
                     "peer_tls.trusted_ca_file is missing: peers use mutual TLS, so specify"
-                            + " the"
-                            + " CA that signs their certificates");
+                            + " the CA that signs their certificates");
         }
         check(PEER, files);
         return files;

@@ -431,8 +431,7 @@ public record ServerConfig(
                     || !Set.of("node_id", "addr", "client_addr").containsAll(table.keySet())) {
                 throw new SettingType.Invalid(
                         "tables with node_id, addr and client_addr, or id=host:port, as"
-                                + " in"
-                                + " 2=127.0.0.1:22380",
+                                + " in 2=127.0.0.1:22380",
                         literal);
             }
             var client = table.get("client_addr");

@@ -84,8 +84,7 @@ public final class Settings {
             matching(
                             "(?i)\\*|(\\*\\.)?[a-z0-9_.-]+",
                             "host names without a port, such as etcd.example.com"
-                                    + " or"
-                                    + " *.example.com, or *")
+                                    + " or *.example.com, or *")
                     .map(host -> host.toLowerCase(Locale.ROOT));
     private static final SettingType<Long> HEXADECIMAL =
             matching("\\p{XDigit}{1,16}", "1 to 16 hexadecimal digits")
@@ -115,8 +114,7 @@ public final class Settings {
                     "TLS_ECDHE_(ECDSA|RSA)_WITH_(AES_128_GCM_SHA256|AES_256_GCM_SHA384"
                             + "|CHACHA20_POLY1305_SHA256|AES_(128|256)_CBC_SHA|AES_128_CBC_SHA256)",
                     "cipher suites of TLS 1.2 with forward secrecy, such"
-                            + " as"
-                            + " TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384");
+                            + " as TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384");
 
     // ---- The member and its ports ----
 
@@ -125,8 +123,7 @@ public final class Settings {
                             "node.name",
                             MEMBER_NAME,
                             "The name; `member-` and the id if empty. Without a"
-                                    + " `node.node_id`,"
-                                    + " the cluster then assigns the id.")
+                                    + " `node.node_id`, the cluster then assigns the id.")
                     .or("")
                     .option("--name NAME")
                     .etcd("name");
@@ -154,8 +151,7 @@ public final class Settings {
                             "node.data_dir",
                             PATH,
                             "The data directory; by default `./data/` and the name,"
-                                    + " or"
-                                    + " `./data/node_ID`.")
+                                    + " or `./data/node_ID`.")
                     .option("--data-dir DIR")
                     .variable("DATA_DIR")
                     .etcd("data-dir");
@@ -189,8 +185,7 @@ public final class Settings {
                             "http.allowed_hosts",
                             listOf(HOST),
                             "More [host names](security.md#host-names) to accept in"
-                                    + " plaintext"
-                                    + " HTTP requests, or `*`.")
+                                    + " plaintext HTTP requests, or `*`.")
                     .or("")
                     .etcd("host-whitelist");
     public static final Setting<ConsoleMode> CONSOLE =
@@ -214,8 +209,7 @@ public final class Settings {
                             "raft.election_timeout_ms",
                             millis(600_000),
                             "How long a member waits for a heartbeat, at least, before"
-                                    + " it"
-                                    + " starts an election.")
+                                    + " it starts an election.")
                     .or(1_000)
                     .etcd("election-timeout")
                     .shared();
@@ -235,8 +229,7 @@ public final class Settings {
                             "raft.transport",
                             choice(PeerProtocol.class),
                             "The protocol of all peers:"
-                                    + " `grpc`,"
-                                    + " [`http`](../internals/peer-http.md) or"
+                                    + " `grpc`, [`http`](../internals/peer-http.md) or"
                                     + " [`tcp`](../internals/peer-tcp.md).")
                     .or("tcp");
     public static final Setting<Integer> PRIORITY =
@@ -244,16 +237,14 @@ public final class Settings {
                             "raft.priority",
                             integer(0, ProtocolOptions.PRIORITY_MAX),
                             "From 0 to 100. The healthy voter with the highest [becomes"
-                                    + " the"
-                                    + " leader](autopilot.md#prefer-a-leader).")
+                                    + " the leader](autopilot.md#prefer-a-leader).")
                     .or(ProtocolOptions.PRIORITY_MAX);
     public static final Setting<Boolean> LEASE_READS =
             row(
                             "raft.lease_reads",
                             FLAG,
                             "Let the leader serve reads without a"
-                                    + " quorum"
-                                    + " ([conditions](../internals/lease-reads.md)).")
+                                    + " quorum ([conditions](../internals/lease-reads.md)).")
                     .or(false)
                     .shared();
     public static final Setting<Boolean> REPAIR_DATA =
@@ -261,8 +252,7 @@ public final class Settings {
                             "raft.repair_data",
                             FLAG,
                             "[Replace corrupt files](operations.md#data-corruption) from"
-                                    + " other"
-                                    + " members, instead of refusing to start.")
+                                    + " other members, instead of refusing to start.")
                     .or(true);
 
     // ---- The cluster ----
@@ -291,8 +281,8 @@ public final class Settings {
                             "cluster.join_addrs",
                             listOf(PEER_ADDRESS),
                             "Peer addresses at which a member without data"
-                                    + " [adds"
-                                    + " itself](autopilot.md). A host name may stand for several.")
+                                    + " [adds itself](autopilot.md). A host name may stand for"
+                                    + " several.")
                     .or("")
                     .option("--join HOST:PORT[,...]");
     public static final Setting<String> INITIAL_MEMBERS =
@@ -313,8 +303,7 @@ public final class Settings {
                             "cluster.force_new",
                             FLAG,
                             "After a [quorum loss](operations.md#quorum-loss), make this"
-                                    + " the"
-                                    + " only member of a new cluster, once.")
+                                    + " the only member of a new cluster, once.")
                     .or(false)
                     .etcd("force-new-cluster");
     public static final Setting<Integer> EXPECTED_VOTERS =
@@ -322,9 +311,8 @@ public final class Settings {
                             "cluster.expected_voters",
                             integer(1, Integer.MAX_VALUE),
                             "The number of initial members. With join addresses, this"
-                                    + " many"
-                                    + " [create a cluster](autopilot.md#create-a-cluster) if there"
-                                    + " is none.")
+                                    + " many [create a cluster](autopilot.md#create-a-cluster) if"
+                                    + " there is none.")
                     .option("--expect N");
     public static final Setting<Path> SECRET_FILE =
             row(
@@ -336,8 +324,7 @@ public final class Settings {
                             "cluster.peers",
                             Peer.LIST,
                             "The other initial members: tables with `node_id`, `addr`"
-                                    + " and"
-                                    + " optionally `client_addr`, or"
+                                    + " and optionally `client_addr`, or"
                                     + " `2=10.0.0.2:2380,3=10.0.0.3:2380`.")
                     .or("");
     public static final Setting<Boolean> AUTOPILOT =
@@ -345,15 +332,13 @@ public final class Settings {
                     "autopilot.enabled",
                     FLAG,
                     "Let the leader [replace and readmit members](autopilot.md). On by"
-                            + " default"
-                            + " if the cluster assigns the ids.");
+                            + " default if the cluster assigns the ids.");
     public static final Setting<Duration> STABILIZATION =
             row(
                             "autopilot.stabilization_secs",
                             seconds(0),
                             "How long a member must be healthy to be promoted or to lead,"
-                                    + " and"
-                                    + " silent to lose its name.")
+                                    + " and silent to lose its name.")
                     .or(10);
     public static final Setting<Duration> REMOVE_DEAD_AFTER =
             row(
@@ -375,8 +360,7 @@ public final class Settings {
                             "snapshot.checkpoint_interval_secs",
                             SECONDS_OR_NEVER,
                             "Take a snapshot at this interval, if anything was written. 0"
-                                    + " means"
-                                    + " never.")
+                                    + " means never.")
                     .or(3_600);
     public static final Setting<Long> SNAPSHOT_ENTRIES =
             row(
@@ -396,8 +380,7 @@ public final class Settings {
                             "snapshot.max_delta_chain",
                             integer(1, 1_000),
                             "Merge the [deltas](operations.md#snapshots) of a snapshot"
-                                    + " when"
-                                    + " there are this many.")
+                                    + " when there are this many.")
                     .or(MergePolicy.DEFAULT.deltasMax());
     public static final Setting<Long> DELTA_MEBIBYTES_MAX =
             row(
@@ -416,8 +399,7 @@ public final class Settings {
                             "history.retention_secs",
                             SECONDS_OR_NEVER,
                             "Compact revisions that are older than this. 0 means never."
-                                    + " The"
-                                    + " leader's value counts.")
+                                    + " The leader's value counts.")
                     .or(0)
                     .etcd("auto-compaction-retention")
                     .reloadable()
@@ -427,8 +409,7 @@ public final class Settings {
                             "history.retention_revisions",
                             SIZE_OR_NEVER,
                             "Every five minutes, compact all but this many revisions. 0"
-                                    + " means"
-                                    + " never.")
+                                    + " means never.")
                     .or(0)
                     .reloadable()
                     .shared();
@@ -437,8 +418,7 @@ public final class Settings {
                             "backup.url",
                             BACKUP_LOCATION,
                             "Where the [continuous backup](backup.md) goes:"
-                                    + " `s3://BUCKET/PATH`,"
-                                    + " or a directory.")
+                                    + " `s3://BUCKET/PATH`, or a directory.")
                     .or("");
     public static final Setting<Duration> BACKUP_INTERVAL =
             row(
@@ -456,15 +436,13 @@ public final class Settings {
                     "backup.key_file",
                     PATH,
                     "The age identity, or its key for writing,"
-                            + " that"
-                            + " [encrypts](backup.md#encryption) the backup.");
+                            + " that [encrypts](backup.md#encryption) the backup.");
     public static final Setting<String> RESTORE_FROM =
             row(
                             "restore.from",
                             BACKUP_LOCATION,
                             "A backup, snapshot file or data directory to [restore at the"
-                                    + " first"
-                                    + " start](backup.md#restoring-at-the-first-start).")
+                                    + " first start](backup.md#restoring-at-the-first-start).")
                     .or("");
     public static final Setting<RestoreTarget> RESTORE_TO =
             row(
@@ -479,16 +457,14 @@ public final class Settings {
                             "storage.log",
                             choice(LogKind.class),
                             "The Raft log: `segmented` or [`rocksdb`](rocksdb.md). An"
-                                    + " existing"
-                                    + " log is converted at startup.")
+                                    + " existing log is converted at startup.")
                     .or("segmented");
     public static final Setting<Path> LOG_DIR =
             row(
                             "storage.log_dir",
                             PATH,
                             "Keep the Raft log below this directory, usually on a disk of"
-                                    + " its"
-                                    + " own. An existing log is moved at startup.")
+                                    + " its own. An existing log is moved at startup.")
                     .etcd("wal-dir");
     public static final Setting<Boolean> COMPRESSION =
             row("storage.enable_compression", FLAG, "Ignored: values are not compressed.");
@@ -542,8 +518,7 @@ public final class Settings {
                             "logging.retention_files",
                             integer(0, 100_000),
                             "Keep rotated files as large as this many full ones together."
-                                    + " 0"
-                                    + " keeps all.")
+                                    + " 0 keeps all.")
                     .or(0);
     public static final Setting<Boolean> METRICS =
             row("metrics.enabled", FLAG, "Serve [metrics](metrics.md) on the client port.")
@@ -553,8 +528,7 @@ public final class Settings {
                             "metrics.listen_addr",
                             listOf(SOCKET),
                             "[Where else](#addresses) to serve metrics and health checks,"
-                                    + " and"
-                                    + " nothing else.")
+                                    + " and nothing else.")
                     .or("")
                     .etcd("listen-metrics-urls");
     public static final Setting<URI> TRACING_ENDPOINT =
@@ -562,8 +536,7 @@ public final class Settings {
                             "tracing.endpoint",
                             COLLECTOR,
                             "Send [traces](tracing.md) to this OTLP/HTTP collector, such"
-                                    + " as"
-                                    + " `http://127.0.0.1:4318/v1/traces`.")
+                                    + " as `http://127.0.0.1:4318/v1/traces`.")
                     .etcd("distributed-tracing-address");
     public static final Setting<Double> TRACING_RATIO =
             row(
@@ -579,17 +552,15 @@ public final class Settings {
                             "tls.dir",
                             PATH,
                             "The member's directory from"
-                                    + " [`balsa"
-                                    + " tls`](security.md#a-secured-cluster). Secures both ports,"
-                                    + " and requires client certificates.")
+                                    + " [`balsa tls`](security.md#a-secured-cluster). Secures both"
+                                    + " ports, and requires client certificates.")
                     .option("--tls-dir DIR");
     public static final Setting<Path> CERT_FILE =
             row(
                             "tls.cert_file",
                             PATH,
                             "The [certificate](security.md) chain of the client port, in"
-                                    + " PEM"
-                                    + " format.")
+                                    + " PEM format.")
                     .etcd("cert-file");
     public static final Setting<Path> KEY_FILE =
             row("tls.key_file", PATH, "Its private key, unencrypted.").etcd("key-file");
@@ -614,8 +585,7 @@ public final class Settings {
                             "tls.crl_file",
                             PATH,
                             "A [revocation list](security.md#restricting-certificates)"
-                                    + " for"
-                                    + " client certificates.")
+                                    + " for client certificates.")
                     .etcd("client-crl-file");
     public static final Setting<List<String>> ALLOWED_NAMES =
             row(
@@ -640,8 +610,7 @@ public final class Settings {
                             "tls.cipher_suites",
                             listOf(CIPHER_SUITE),
                             "The [cipher suites](security.md#versions-and-cipher-suites) of"
-                                    + " TLS"
-                                    + " 1.2 on both ports.")
+                                    + " TLS 1.2 on both ports.")
                     .or("")
                     .etcd("cipher-suites");
     public static final Setting<Path> PEER_CERT_FILE =
@@ -667,8 +636,7 @@ public final class Settings {
                     "peer_tls.verify",
                     choice(Verification.class),
                     "[What members verify](security.md#what-members-verify): `none`,"
-                            + " `server`,"
-                            + " `mutual` (the default) or `address`.");
+                            + " `server`, `mutual` (the default) or `address`.");
     public static final Setting<Boolean> PEER_AUTO_TLS =
             row("peer_tls.auto", FLAG, "Use a generated certificate, and verify nothing.")
                     .or(false)
@@ -692,15 +660,14 @@ public final class Settings {
                     "admin.token_file",
                     PATH,
                     "The token that"
-                            + " [administrative"
-                            + " requests](security.md#who-may-change-the-cluster) need.");
+                            + " [administrative requests](security.md#who-may-change-the-cluster)"
+                            + " need.");
     public static final Setting<Boolean> ADMIN_CERT_AUTH =
             row(
                     "admin.client_cert_auth",
                     FLAG,
                     "Accept a client certificate for them. On by default with `tls.dir` and"
-                            + " no"
-                            + " token.");
+                            + " no token.");
     public static final Setting<Boolean> SELF_JOIN =
             row(
                             "admin.self_join",
@@ -713,15 +680,14 @@ public final class Settings {
                     PATH,
                     "The password of `root`."
                             + " [Enables"
-                            + " authentication](security.md#authentication-from-the-first-start)"
-                            + " at every start.");
+                            + " authentication](security.md#authentication-from-the-first-start) at"
+                            + " every start.");
     public static final Setting<String> TOKEN_KIND =
             row(
                             "auth.token",
                             TOKEN,
                             "The [tokens](security.md#tokens) of users: `simple`, or"
-                                    + " JWTs"
-                                    + " signed by `HS256`, `RS256`, `PS256`, `ES256`, the same"
+                                    + " JWTs signed by `HS256`, `RS256`, `PS256`, `ES256`, the same"
                                     + " with 384 or 512, or `EdDSA`.")
                     .or("simple")
                     .etcd("auth-token")
@@ -731,8 +697,7 @@ public final class Settings {
                             "auth.token_ttl_secs",
                             SECONDS,
                             "How long a simple token is valid after its last use, or a"
-                                    + " JWT"
-                                    + " after the login.")
+                                    + " JWT after the login.")
                     .or(TokenSettings.DEFAULT_TTL.toSeconds())
                     .etcd("auth-token-ttl");
     public static final Setting<Path> JWT_PRIVATE_KEY_FILE =
@@ -767,8 +732,7 @@ public final class Settings {
                             "limits.txn_keys_max",
                             COUNT,
                             "The keys that a transaction may scan. One that only reads may"
-                                    + " also"
-                                    + " scan the whole store.")
+                                    + " also scan the whole store.")
                     .or(WorkLimits.DEFAULT.transactionKeysMax())
                     .reloadable();
     public static final Setting<Integer> CONNECTIONS_MAX =
@@ -776,17 +740,15 @@ public final class Settings {
                             "limits.connections_max",
                             COUNT,
                             "Client connections; by default 10,000, or what fits a tenth of"
-                                    + " the"
-                                    + " heap. A further one evicts one of the client that has the"
-                                    + " most.")
+                                    + " the heap. A further one evicts one of the client that has"
+                                    + " the most.")
                     .reloadable();
     public static final Setting<Long> STORE_BYTES_MAX =
             row(
                             "limits.store_bytes_max",
                             SIZE,
                             "The [quota](operations.md#space-quota) for keys, values"
-                                    + " and"
-                                    + " history. 0 means what fits the disk, at most 16 GiB.")
+                                    + " and history. 0 means what fits the disk, at most 16 GiB.")
                     .or(0)
                     .etcd("quota-backend-bytes")
                     .reloadable();
@@ -795,8 +757,7 @@ public final class Settings {
                             "limits.index_bytes_max",
                             SIZE,
                             "The quota for the index. 0 means half of the heap's size beyond"
-                                    + " 40"
-                                    + " MiB.")
+                                    + " 40 MiB.")
                     .or(0)
                     .reloadable();
     public static final Setting<Duration> WATCH_PROGRESS_INTERVAL =
@@ -804,8 +765,7 @@ public final class Settings {
                             "limits.watch_progress_interval_ms",
                             MILLIS,
                             "The interval between progress notifications of an idle watch"
-                                    + " that"
-                                    + " wants them.")
+                                    + " that wants them.")
                     .or(600_000)
                     .etcd("watch-progress-notify-interval")
                     .reloadable();

@@ -39,12 +39,10 @@ record TomlFile(String name, Map<String, Object> literals, Map<String, Integer> 
                         case CharacterCodingException _ -> "not a TOML file: invalid UTF-8";
                         case NoSuchFileException _ ->
                                 "does not exist; create it with 'balsa config example',"
-                                        + " or"
-                                        + " specify another file";
+                                        + " or specify another file";
                         case AccessDeniedException _ ->
                                 "permission denied; make it readable by the user that runs"
-                                        + " this"
-                                        + " process";
+                                        + " this process";
                         default ->
                                 "cannot be read (%s); specify another file"
                                         .formatted(failure.getMessage());

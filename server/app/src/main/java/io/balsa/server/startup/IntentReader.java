@@ -310,10 +310,8 @@ public final class IntentReader {
             }
             throw new StartException(
                     ("the initial cluster lists this member, %s, at %s, but it advertises"
-                                    + " %s:"
-                                    + " correct"
-                                    + " the name, the list, or --initial-advertise-peer-urls"
-                                    + " (node.advertise_addr)")
+                                    + " %s: correct the name, the list, or"
+                                    + " --initial-advertise-peer-urls (node.advertise_addr)")
                             .formatted(config.name(), entry.urls(), urls),
                     null);
         }

@@ -67,8 +67,7 @@ public final class BackupSource {
                 paramLabel = "FILE",
                 description =
                         "The age identities of an encrypted backup."
-                                + " Default:"
-                                + " BALSA_BACKUP_KEY_FILE.")
+                                + " Default: BALSA_BACKUP_KEY_FILE.")
         private @Nullable Path path;
 
         @Nullable Path path() {

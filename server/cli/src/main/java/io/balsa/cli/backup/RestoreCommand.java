@@ -191,8 +191,7 @@ public final class RestoreCommand implements Runnable {
                 converter = PointInTime.Converter.class,
                 description = {
                     "The state at a time such as 2026-12-20T18:00:00Z or '2026-12-20"
-                            + " 19:00'"
-                            + " (local),",
+                            + " 19:00' (local),",
                     "or at an age such as 10m. Default: the latest state."
                 })
         private @Nullable PointInTime time;

@@ -27,8 +27,7 @@ public final class ClusterCommand {
             name = "init",
             description = {
                 "Bootstraps a cluster on the member given by --endpoints, which must not"
-                        + " belong"
-                        + " to one.",
+                        + " belong to one.",
                 "The initial voters are the listed members, or that member alone."
             })
     void init(
@@ -38,8 +37,7 @@ public final class ClusterCommand {
                             converter = MemberAddressConverter.class,
                             description =
                                     "The initial voters with their peer addresses,"
-                                            + " including"
-                                            + " that member.")
+                                            + " including that member.")
                     @Nullable List<MemberAddress> members,
             @Mixin ClientCommandOptions options) {
         var endpoints = options.connection().endpoints();

@@ -117,8 +117,7 @@ public final class MemberCommand {
                             names = "--force",
                             description =
                                     "If the remaining voters have no quorum, wait for"
-                                            + " one"
-                                            + " instead of failing.")
+                                            + " one instead of failing.")
                     boolean isForced,
             @Mixin ClientCommandOptions options) {
         var client = options.client();

@@ -467,8 +467,7 @@ public final class DataCommand {
             name = "salvage",
             description = {
                 "Saves all that is readable in the data of stopped members, and says what"
-                        + " is"
-                        + " missing.",
+                        + " is missing.",
                 "Use it when the cluster cannot go on, and restore the file as a new cluster.",
                 "The last writes in it may never have been committed."
             })

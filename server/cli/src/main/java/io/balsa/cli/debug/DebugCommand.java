@@ -252,9 +252,7 @@ public final class DebugCommand implements Callable<Integer> {
             String problem) {
         private static final String NOT_CAUGHT_UP =
                 " (until a member has caught up after its start, it accepts only the"
-                        + " admin"
-                        + " token and"
-                        + " root's certificate)";
+                        + " admin token and root's certificate)";
 
         static MemberReport missing(String address, String problem) {
             return new MemberReport(address, null, Map.of(), problem);

@@ -138,8 +138,7 @@ public final class GetCommand implements Runnable {
                     "linearizable sees every previously acknowledged write;",
                     "follower gives the same guarantee, but is served by a follower;",
                     "local reads one member's state, which may be stale, and works without"
-                            + " a"
-                            + " leader",
+                            + " a leader",
                     "(default: ${DEFAULT-VALUE})."
                 })
         private Consistency consistency = Consistency.LINEARIZABLE;

@@ -351,9 +351,8 @@ final class EtcdSettings {
         if (!hosts.contains("*")) {
             notes.add(
                     "--host-whitelist: IP addresses, the members' names, private names"
-                            + " and"
-                            + " POSTs without an Origin are"
-                            + " allowed too, because DNS rebinding cannot use them");
+                            + " and POSTs without an Origin are allowed too, because DNS rebinding"
+                            + " cannot use them");
         }
     }
 

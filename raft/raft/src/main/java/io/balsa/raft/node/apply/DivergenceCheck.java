@@ -150,12 +150,11 @@ public final class DivergenceCheck {
         if (isOutvoted(checkpoint, membership)) {
             throw new DivergedException(
                     ("it has diverged from its group: %s. Its data is invalid"
-                                    + " and will not be used again. If another member"
-                                    + " was started with"
-                                    + " an older copy of its data,"
-                                    + " keep this data: it may have the last copy of"
-                                    + " acknowledged writes. Remove this member, and add"
-                                    + " a new one with a new id and an empty data directory")
+                                    + " and will not be used again. If another member was started"
+                                    + " with an older copy of its data, keep this data: it may have"
+                                    + " the last copy of acknowledged writes. Remove this member,"
+                                    + " and add a new one with a new id and an empty data"
+                                    + " directory")
                             .formatted(differences(checkpoint)));
         }
         if (isNew) {

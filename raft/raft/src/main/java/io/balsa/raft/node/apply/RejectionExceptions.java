@@ -156,8 +156,7 @@ public final class RejectionExceptions {
                             .formatted(member);
             case ChangeRejection.NotAVoter(var member) ->
                     ("member %s is not a voter, so it cannot become leader; a learner must"
-                                    + " be"
-                                    + " promoted first")
+                                    + " be promoted first")
                             .formatted(member);
             case ChangeRejection.TooFarBehind(var member) ->
                     ("member %s is unreachable or too far behind to become leader;"

@@ -35,8 +35,7 @@ public record RaftGauge<S>(
                     new RaftGauge<>(
                             "raft.leader.heard.ago",
                             "Time since the last contact with a leader or, on the leader,"
-                                    + " with"
-                                    + " a quorum",
+                                    + " with a quorum",
                             "seconds",
                             state ->
                                     state.leaderContactAgeNanos() == Long.MAX_VALUE

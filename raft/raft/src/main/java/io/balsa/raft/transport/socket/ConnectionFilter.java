@@ -261,10 +261,8 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
                 reject(
                         context,
                         ("its certificate is for %s, but it connects from %s. Add that"
-                                        + " address"
-                                        + " to the"
-                                        + " certificate, or turn the check off if peers connect"
-                                        + " through NAT or a proxy")
+                                        + " address to the certificate, or turn the check off if"
+                                        + " peers connect through NAT or a proxy")
                                 .formatted(
                                         String.join(", ", names.hosts()), source.getHostAddress()));
             } else if (!context.isRemoved()) {

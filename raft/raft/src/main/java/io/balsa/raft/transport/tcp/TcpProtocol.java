@@ -212,11 +212,8 @@ public final class TcpProtocol implements TransportProtocol {
             onEnd(
                     Disconnect.rejection(
                             "it does not respond with frames over TCP: use its peer"
-                                    + " address,"
-                                    + " not its"
-                                    + " client address, and give all members the"
-                                    + " same"
-                                    + " raft.transport"));
+                                    + " address, not its client address, and give all members the"
+                                    + " same raft.transport"));
         }
 
         @Override

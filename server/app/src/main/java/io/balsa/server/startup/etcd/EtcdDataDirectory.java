@@ -189,8 +189,7 @@ public final class EtcdDataDirectory {
         if (!isPlain) {
             log().info(
                             "unlike etcd, revisions continue by the clock and the"
-                                    + " history is dropped, so"
-                                    + " that no revision is used twice");
+                                    + " history is dropped, so that no revision is used twice");
         }
         return isPlain;
     }

@@ -77,8 +77,7 @@ public final class BackupRequests {
                                 throw RequestFailure.rejected(
                                         Reason.OVERLOADED,
                                         "this member is already sending a snapshot:"
-                                                + " retry"
-                                                + " later, or use another member");
+                                                + " retry later, or use another member");
                             }
                             return start(call, download);
                         })

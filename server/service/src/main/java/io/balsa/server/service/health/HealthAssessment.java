@@ -191,8 +191,7 @@ final class HealthAssessment {
                         knownRemedy,
                         hasQuorum()
                                 ? "An election takes seconds. If it takes longer, check the"
-                                        + " members' logs"
-                                        + " and the network between them."
+                                        + " members' logs and the network between them."
                                 : REGAIN_QUORUM));
     }
 
@@ -445,8 +444,7 @@ final class HealthAssessment {
                     Kind.WRITES_LOST,
                     member,
                     "knows of acknowledged writes that the cluster has lost, because a voter"
-                            + " returned"
-                            + " with an older copy of its data",
+                            + " returned with an older copy of its data",
                     "Review recovery/%s in its data directory, then delete that file."
                             .formatted(file));
         }

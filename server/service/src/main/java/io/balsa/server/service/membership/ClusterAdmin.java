@@ -286,8 +286,7 @@ public final class ClusterAdmin {
                                 new RaftException.ChangeRejected(
                                         new ChangeRejection.MemberExists(other.getKey()),
                                         ("member %s already has the address %s; remove or"
-                                                        + " move"
-                                                        + " it first")
+                                                        + " move it first")
                                                 .formatted(other.getKey(), other.getValue())));
                     }
                 }

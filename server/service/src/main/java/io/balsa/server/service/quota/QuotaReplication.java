@@ -238,12 +238,8 @@ public final class QuotaReplication {
             if (bytes > fittingBytes(capacityBytes)) {
                 LOG.warn(
                         "the quota may not be met: it needs up to {} MiB of disk space, but"
-                                + " {}"
-                                + " MiB are"
-                                + " available. Puts are rejected when the disk is nearly"
-                                + " full."
-                                + " Use a"
-                                + " larger disk, or lower limits.store_bytes_max",
+                                + " {} MiB are available. Puts are rejected when the disk is nearly"
+                                + " full. Use a larger disk, or lower limits.store_bytes_max",
                         (SPACE_AMPLIFICATION * bytes + OTHER_FILES_BYTES) >> 20,
                         capacityBytes >> 20);
             }

@@ -119,8 +119,7 @@ public enum Problem {
         STORE(
                 "data and history have reached limits.store_bytes_max, or a put did not fit",
                 "Compact the history, delete keys and then compact, or raise the limit."
-                        + " If"
-                        + " smaller puts fit, run 'etcdctl alarm disarm'"),
+                        + " If smaller puts fit, run 'etcdctl alarm disarm'"),
         INDEX(
                 "the index has reached limits.index_bytes_max",
                 "Compact the history, delete keys, or give all members a larger heap"),

@@ -332,8 +332,7 @@ public record Timeline(ObjectStore store, Keyring keys, String name) {
                                         + " timeline; the other one is now in %s";
                         case GAP ->
                                 "objects were damaged, and some revisions before %s cannot"
-                                        + " be"
-                                        + " restored";
+                                        + " be restored";
                     };
             return "at %s, %s"
                     .formatted(
