@@ -1,6 +1,7 @@
 package io.balsa.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.raft.RaftException;
 import io.balsa.raft.member.Node;
@@ -37,7 +38,7 @@ class DeadLaneTest {
             var snapshot = node.trigger().snapshot();
 
             assertEnded(node);
-            assertThat(snapshot.exceptionNow()).isInstanceOf(RaftException.Stopped.class);
+            assertThatThrownBy(snapshot::join).hasCauseInstanceOf(RaftException.Stopped.class);
         }
     }
 

@@ -147,7 +147,7 @@ class SnapshotTest {
 
             group.stop(1);
 
-            assertThat(snapshot.exceptionNow()).isInstanceOf(RaftException.Stopped.class);
+            assertThatThrownBy(snapshot::join).hasCauseInstanceOf(RaftException.Stopped.class);
             group.start(1).await().recovered(LocalGroup.LONG).join();
             assertThat(group.node(1).state().log().snapshot()).isEqualTo(EntryId.NONE);
             assertThat(group.machine(1).restoredWords()).isNegative();
