@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.RaftException;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
@@ -113,6 +114,21 @@ class DurableStateMachineTest {
         try (var snapshots = disk.openSnapshots()) {
             return requireNonNull(snapshots.latest());
         }
+    }
+
+    @Test
+    void failsAnExportThatIsQueuedWhenTheMemberStops() throws IOException {
+        disk.logBehind(FOURTH, BALLOT);
+        disk.snapshot(new SnapshotMetadata(FOURTH, THREE), DurableStateMachine.upTo(FOURTH, 3));
+        var node = disk.start(runtime, DurableStateMachine.upTo(FOURTH, 3));
+        runtime.hold("snapshot");
+        var export = node.trigger().exportSnapshot(directory.resolve("archive.zip"));
+        runtime.run();
+        assertThat(export).isNotDone();
+
+        node.close();
+
+        assertThat(export.exceptionNow()).isInstanceOf(RaftException.Stopped.class);
     }
 
     /// The entry with the membership was purged long ago, so only the previous snapshot knows it.

@@ -320,7 +320,7 @@ public final class SnapshotBuilder {
         fail(takeRequested(), reason);
     }
 
-    private static RaftException.Stopped stopped() {
+    static RaftException.Stopped stopped() {
         return new RaftException.Stopped("the member has stopped", false);
     }
 

@@ -96,6 +96,9 @@ public final class SnapshotLanes {
     public CompletableFuture<EntryId> export(Path archive) {
         return take().thenApplyAsync(
                         taken -> {
+                            if (builder.isStopping()) {
+                                throw new CompletionException(SnapshotBuilder.stopped());
+                            }
                             try {
                                 return SnapshotArchive.write(source, archive);
                             } catch (IOException failure) {
@@ -105,6 +108,9 @@ public final class SnapshotLanes {
                         task -> {
                             exports.add(task);
                             lane.wake();
+                            if (builder.isStopping()) {
+                                runExports();
+                            }
                         });
     }
 
@@ -117,12 +123,16 @@ public final class SnapshotLanes {
 
     private void run() {
         var next = builder.run(runtime::now, observer);
-        for (var export = exports.poll(); export != null; export = exports.poll()) {
-            export.run();
-        }
+        runExports();
         lane.wakeAt(merge == null ? next : Math.min(next, merge.run()));
         if (builder.isWanted()) {
             consider.run();
+        }
+    }
+
+    private void runExports() {
+        for (var export = exports.poll(); export != null; export = exports.poll()) {
+            export.run();
         }
     }
 
@@ -136,6 +146,7 @@ public final class SnapshotLanes {
     public void close() {
         lane.close();
         builder.close();
+        runExports(); // They fail.
         traffic.close();
     }
 }
