@@ -102,6 +102,9 @@ class ReloadTest {
 
         assertThatThrownBy(() -> kv.txn(scan.build())).hasMessageContaining("keys");
 
+        reload(server, Map.of("limits.txn_operations_max", "1"));
+        assertThatThrownBy(() -> kv.txn(scan.build())).hasMessageContaining("too many operations");
+
         reload(server, Map.of());
         var _ = kv.txn(scan.build());
     }

@@ -149,8 +149,9 @@ class ServeIT {
             member.sendSighup();
             member.await("reloaded the configuration: .*limits.txn_operations_max: .+ -> 3");
             member.await("need a restart: raft.priority: 100 -> 7$");
-            assertThat(CliRunner.run("put", "-e", client, "key", "value").exitCode()).isZero();
-            member.await("audit.*key");
+            var txn = "txn -e " + client + " --delete a --delete b --delete c --delete d";
+            assertThat(CliRunner.run(txn.split(" ")).exitCode()).isOne();
+            member.await("audit.*too many operations");
             assertThat(statusForLargeHeaders(client)).isEqualTo(431);
         }
     }

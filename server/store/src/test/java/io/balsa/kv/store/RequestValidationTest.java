@@ -56,6 +56,7 @@ class RequestValidationTest {
         assertThat(exact.problem(put("k", "v"), null)).isEmpty();
         assertThat(exact.problem(put("k", "vv"), null)).contains(Problem.REQUEST_TOO_LARGE);
         assertThat(problem(delete("a", "b".repeat(100)))).isEqualTo(Problem.REQUEST_TOO_LARGE);
+        assertThat(problem(txn(put("k".repeat(100))))).isEqualTo(Problem.REQUEST_TOO_LARGE);
     }
 
     @Test
