@@ -4,7 +4,9 @@ import io.balsa.tls.Credentials;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /// The options of a transport.
 ///
@@ -18,12 +20,16 @@ import java.util.concurrent.TimeUnit;
 ///   TLS nor a secret, anyone can impersonate a member
 /// @param applicationVersion the application's feature version, which increases with its releases.
 ///   Other members can read it from their transport
+/// @param listenersAt where else the member at an address listens, or how. These are tried if it
+///   cannot be reached like this member. One without TLS is dialled in plaintext, even by a member
+///   that has TLS. It must not block
 public record TransportOptions(
         TransportLimits limits,
         TransportTiming timing,
         @Nullable Credentials credentials,
         @Nullable SharedSecret secret,
-        int applicationVersion) {
+        int applicationVersion,
+        Function<PeerAddress, List<PeerListener>> listenersAt) {
     /// The defaults, without TLS.
     public static final TransportOptions DEFAULT =
             new TransportOptions(TransportLimits.DEFAULT, TransportTiming.DEFAULT, null);
@@ -31,7 +37,7 @@ public record TransportOptions(
     /// Options without a shared secret.
     public TransportOptions(
             TransportLimits limits, TransportTiming timing, @Nullable Credentials credentials) {
-        this(limits, timing, credentials, null, 0);
+        this(limits, timing, credentials, null, 0, address -> List.of());
     }
 
     /// Whether a connecting member must prove that it is one, by a certificate or the secret.
@@ -42,12 +48,14 @@ public record TransportOptions(
 
     /// A copy with mutual TLS.
     public TransportOptions with(Credentials credentials) {
-        return new TransportOptions(limits, timing, credentials, secret, applicationVersion);
+        return new TransportOptions(
+                limits, timing, credentials, secret, applicationVersion, listenersAt);
     }
 
     /// A copy with a shared secret.
     public TransportOptions with(SharedSecret secret) {
-        return new TransportOptions(limits, timing, credentials, secret, applicationVersion);
+        return new TransportOptions(
+                limits, timing, credentials, secret, applicationVersion, listenersAt);
     }
 
     /// Limits for frames, queues and connections.

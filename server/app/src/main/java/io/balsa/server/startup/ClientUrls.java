@@ -33,8 +33,8 @@ public record ClientUrls(
         return new MemberAttributes(
                 config.name(),
                 given.clientUrls().isEmpty() ? usual.stream().toList() : given.clientUrls(),
-                given.peerUrls().equals(List.of(peerUrl(peer.toString())))
-                        ? List.of()
+                given.peerUrls().isEmpty() && peer.port() != 0
+                        ? List.of(peerUrl(peer.toString()))
                         : given.peerUrls());
     }
 

@@ -45,6 +45,8 @@ import javax.naming.directory.InitialDirContext;
 public final class IntentReader {
     private final ServerConfig configured;
 
+    private List<PeerUrls> initialUrls = List.of();
+
     /// With the id, the address and the peers that a list of initial members gives it.
     private ServerConfig config;
 
@@ -90,6 +92,14 @@ public final class IntentReader {
                 config.get(Settings.REPAIR_DATA),
                 config.autopilot(),
                 config.timing().electionMinNanos());
+    }
+
+    /// The URLs that the list of initial members has for the one at `address`; empty if none.
+    public List<String> peerUrlsAt(Address address) {
+        return initialUrls.stream()
+                .filter(urls -> urls.addresses().contains(address))
+                .flatMap(urls -> urls.urls().stream())
+                .toList();
     }
 
     /// The configuration to start with.
@@ -139,9 +149,10 @@ public final class IntentReader {
             var peers = cluster.peers().stream().map(Peer::address).toList();
             return cluster.isJoining() ? new Joining(peers, cluster.id() != null) : initial();
         }
+        initialUrls = List.copyOf(listing.cluster.members().values());
         if (listing.hasTls() && config.security().peers() == null) {
             throw new StartException(
-                    "the initial cluster has https:// URLs, but this member has no peer"
+                    "the initial cluster lists this member with https://, but it has no peer"
                             + " certificate: set --peer-cert-file and --peer-key-file, or peer_tls",
                     null);
         }
@@ -215,9 +226,7 @@ public final class IntentReader {
         }
 
         boolean hasTls() {
-            return cluster.members().values().stream()
-                    .flatMap(urls -> urls.urls().stream())
-                    .anyMatch(url -> url.startsWith("https:") || url.startsWith("unixs:"));
+            return own.urls().stream().anyMatch(PeerUrls::isTls);
         }
 
         ServerConfig appliedTo(ServerConfig config) {

@@ -47,14 +47,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /// Opens the peer port, and clients of other members' peer ports, which share its certificates.
 final class PeerPortOpener {
     private final ServerConfig config;
     private final OpenResources resources;
     private final @Nullable Credentials credentials;
+    private final Function<PeerAddress, List<PeerListener>> listenersAt;
 
-    PeerPortOpener(ServerConfig config, OpenResources resources) throws StartException {
+    /// @param listenersAt see [TransportOptions#listenersAt]
+    PeerPortOpener(
+            ServerConfig config,
+            OpenResources resources,
+            Function<PeerAddress, List<PeerListener>> listenersAt)
+            throws StartException {
+        this.listenersAt = listenersAt;
         this.config = config;
         this.resources = resources;
         var files = config.security().peers();
@@ -145,7 +153,8 @@ final class PeerPortOpener {
                 TransportTiming.DEFAULT,
                 credentials,
                 config.security().secret(),
-                KvStore.VERSION);
+                KvStore.VERSION,
+                listenersAt);
     }
 
     private void advertise(SocketTransport transport, OpenPorts ports) {

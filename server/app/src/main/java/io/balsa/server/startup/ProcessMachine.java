@@ -10,6 +10,8 @@ import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.transport.Identity;
+import io.balsa.raft.transport.PeerAddress;
+import io.balsa.raft.transport.PeerListener;
 import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
@@ -24,6 +26,7 @@ import io.balsa.server.service.lifecycle.Supervisor.Storage;
 import io.balsa.server.service.member.GracefulShutdown.ShutdownSteps;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.membership.Address;
+import io.balsa.server.service.membership.PeerUrls;
 import io.balsa.server.startup.StartupSequence.OpenedMember;
 import io.balsa.server.startup.directory.LogLocation.Subdirectories;
 import io.balsa.server.telemetry.tracing.Tracing;
@@ -65,7 +68,7 @@ public final class ProcessMachine implements Supervisor.Machine {
     // These last until the member stops. Confined to the supervisor's steps, and then to `close`.
     private final OpenResources parts = new OpenResources();
     private final OpenResources explanation = new OpenResources();
-    private @Nullable IntentReader reader;
+    private volatile @Nullable IntentReader reader;
     private @Nullable DataDirectory directory;
     private @Nullable KvStore store;
     private @Nullable PeerPortOpener peerPort;
@@ -196,9 +199,15 @@ public final class ProcessMachine implements Supervisor.Machine {
             if (directory == null) {
                 Preflight.checkBeforeJoining(configured);
             }
-            peerPort = new PeerPortOpener(configured, parts);
+            peerPort = new PeerPortOpener(configured, parts, this::listenersAt);
         }
         return peerPort;
+    }
+
+    private List<PeerListener> listenersAt(PeerAddress peer) {
+        var address = Address.of(peer);
+        var urls = supervisor.peerUrlsAt(address, requireNonNull(reader).peerUrlsAt(address));
+        return urls.isEmpty() ? List.of() : new PeerUrls(urls).listeners(address);
     }
 
     @Override

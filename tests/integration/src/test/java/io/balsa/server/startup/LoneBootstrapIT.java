@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /// A named member that has founded a cluster alone would found another after losing its disk.
@@ -69,7 +70,7 @@ class LoneBootstrapIT {
         try (var server = members.start(settings);
                 var parts = new OpenResources()) {
             server.ready().get();
-            var network = new PeerPortOpener(config, parts).openClient();
+            var network = new PeerPortOpener(config, parts, _ -> List.of()).openClient();
             var address = config.node().advertised();
             var description = call(network, address, JoinRequest.getDefaultInstance());
             var addition =

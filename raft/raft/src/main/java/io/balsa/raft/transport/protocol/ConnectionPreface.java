@@ -45,6 +45,11 @@ public enum ConnectionPreface implements ProtocolDetector {
         return preface;
     }
 
+    /// Whether a connection with these first bytes, at least one, begins with a TLS handshake.
+    public static boolean isTls(ByteBuf received) {
+        return received.getByte(received.readerIndex()) == TLS_HANDSHAKE;
+    }
+
     /// Accepts only members.
     @Override
     public Verdict detect(ByteBuf received) {
@@ -117,7 +122,7 @@ public enum ConnectionPreface implements ProtocolDetector {
         if (prefix.contains("HTTP/1") || prefix.matches("(?s)(GET|POST|PUT|HEAD|DELETE) .*")) {
             return "it speaks HTTP/1, but this is the peer port; clients use the client port";
         }
-        if (received.getByte(received.readerIndex()) == TLS_HANDSHAKE) {
+        if (isTls(received)) {
             return "it speaks TLS, but this port does not; compare the members' TLS settings";
         }
         return "it does not speak %s, its first bytes are %s"

@@ -39,6 +39,10 @@ public record SocketSettings(
         return timing.connectNanos() * (tls == null ? 1 : TLS_TIMEOUT_FACTOR);
     }
 
+    public SocketSettings withoutTls() {
+        return new SocketSettings(eventLoop, family, limits, timing, null);
+    }
+
     /// TLS between members.
     ///
     /// @param client for outbound connections; the protocol must verify the host name

@@ -1,17 +1,19 @@
 package io.balsa.raft.transport.socket;
 
+import io.balsa.raft.transport.PeerAddress;
+import io.balsa.raft.transport.PeerListener;
 import io.balsa.raft.transport.TransportOptions.TransportLimits;
 import io.balsa.raft.transport.TransportOptions.TransportTiming;
 import io.balsa.raft.transport.protocol.ScratchBuffer;
 import io.balsa.raft.transport.protocol.SocketSettings;
-import io.balsa.raft.transport.protocol.TrafficKind;
 import io.balsa.raft.transport.protocol.TransportProtocol;
 import io.balsa.raft.transport.socket.AddressBook.PossibleAddresses;
 import io.balsa.raft.transport.socket.SourceAddressCheck.Resolver;
 import io.netty.channel.EventLoop;
 
-import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 
 /// Shared by all connections to other members.
 ///
@@ -23,7 +25,9 @@ record ConnectionContext(
         SocketSettings sockets,
         Counters counters,
         ScratchBuffer scratch,
-        FlushScheduler flushScheduler) {
+        FlushScheduler flushScheduler,
+        Function<PeerAddress, List<PeerListener>> listenersAt,
+        PlaintextPeers plaintext) {
     TransportLimits limits() {
         return sockets.limits();
     }
@@ -46,10 +50,6 @@ record ConnectionContext(
     }
 
     Dialer dialer(PossibleAddresses names) {
-        return new Dialer(names, sockets.family(), Resolver.SYSTEM::addressesOf, this::execute);
-    }
-
-    TransportProtocol.OutboundStream stream(InetSocketAddress address, TrafficKind traffic) {
-        return protocol.dial(address, traffic, sockets);
+        return new Dialer(names, listenersAt, sockets, Resolver.SYSTEM::addressesOf, this::execute);
     }
 }

@@ -1,6 +1,7 @@
 package io.balsa.raft.transport.socket;
 
 import io.balsa.raft.transport.RateLimitedLog;
+import io.balsa.raft.transport.protocol.ConnectionPreface;
 import io.balsa.raft.transport.protocol.GracefulClose;
 import io.balsa.raft.transport.protocol.InboundStreams.InboundStream;
 import io.balsa.raft.transport.protocol.InboundStreams.ProtocolDetector;
@@ -12,6 +13,7 @@ import io.balsa.tls.TlsFailures;
 import io.balsa.tls.TlsPolicy.Verification;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.ByteToMessageDecoder;
@@ -44,6 +46,7 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
     private final @Nullable PeerTls tls;
     private final SourceAddressCheck addresses;
     private final Rejections rejections;
+    private final PlaintextPeers plaintext;
 
     /// Otherwise each frame has one, and its protocol checks it.
     private final boolean beginsWithHandshake;
@@ -57,8 +60,9 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
             SocketSettings sockets,
             SourceAddressCheck addresses,
             Rejections rejections,
-            boolean beginsWithHandshake) {
-        this.beginsWithHandshake = beginsWithHandshake;
+            ConnectionContext shared) {
+        this.beginsWithHandshake = !shared.protocol().sendsHelloWithEachFrame();
+        this.plaintext = shared.plaintext();
         this.detector = detector;
         this.connections = connections;
         this.timeoutNanos = sockets.handshakeNanos();
@@ -76,22 +80,27 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
             return;
         }
         connections.add(connection);
-        if (tls != null) {
-            var handler = tls.server().handler(connection.alloc(), timeoutNanos);
-            connection.pipeline().addLast(handler);
-            if (tls.verification() == Verification.ADDRESS
-                    && connection.remoteAddress() instanceof InetSocketAddress source) {
-                Consumer<String> onRejected = why -> reject(connection, "address", why);
-                connection
-                        .pipeline()
-                        .addLast(new SourceAddressGate(addresses, source.getAddress(), onRejected));
-            }
+        if (tls != null && plaintext.exist()) {
+            connection.pipeline().addLast(new OptionalTls(tls));
+        } else if (tls != null) {
+            tlsHandlers(tls, connection).forEach(connection.pipeline()::addLast);
         }
         connection.pipeline().addLast(new PrefaceCheck());
         if (beginsWithHandshake) {
             connection.pipeline().addLast(new InputLimit());
         }
         context.fireChannelRead(connection);
+    }
+
+    private List<ChannelHandler> tlsHandlers(PeerTls tls, Channel connection) {
+        var handler = tls.server().handler(connection.alloc(), timeoutNanos);
+        if (tls.verification() == Verification.ADDRESS
+                && connection.remoteAddress() instanceof InetSocketAddress source) {
+            Consumer<String> onRejected = why -> reject(connection, "address", why);
+            return List.of(
+                    handler, new SourceAddressGate(addresses, source.getAddress(), onRejected));
+        }
+        return List.of(handler);
     }
 
     /// Evicts a connection. Returns whether there is capacity now.
@@ -120,6 +129,27 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
                         + connection.remoteAddress()
                         + ": "
                         + why);
+    }
+
+    /// Decides by the first byte whether a connection has TLS, and then removes itself.
+    private final class OptionalTls extends ByteToMessageDecoder {
+        private final PeerTls tls;
+
+        OptionalTls(PeerTls tls) {
+            this.tls = tls;
+        }
+
+        @Override
+        protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+            if (plaintext.exist() && !ConnectionPreface.isTls(in)) {
+                plaintext.admit(context.channel());
+            } else {
+                for (var handler : tlsHandlers(tls, context.channel()).reversed()) {
+                    context.pipeline().addAfter(context.name(), null, handler);
+                }
+            }
+            context.pipeline().remove(this);
+        }
     }
 
     /// Bounds what a protocol buffers before the handshake. gRPC shows a frame only once it is

@@ -63,13 +63,7 @@ final class InboundConnections implements InboundStreams {
     public ChannelHandler connectionFilter(ProtocolDetector detector, SocketSettings sockets) {
         var addresses = new SourceAddressCheck(context.loop(), Resolver.SYSTEM, routes::hosts);
         var rejections = new ConnectionFilter.Rejections(context.counters(), rateLimitedLog);
-        return new ConnectionFilter(
-                detector,
-                connections,
-                sockets,
-                addresses,
-                rejections,
-                !context.protocol().sendsHelloWithEachFrame());
+        return new ConnectionFilter(detector, connections, sockets, addresses, rejections, context);
     }
 
     /// The nonce for a caller's proof. If a proxy may share connections, it is constant for this

@@ -166,7 +166,7 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
         stream.close(CloseReason.DONE, "closed");
     }
 
-    private void end(Disconnect disconnect) {
+    void end(Disconnect disconnect) {
         if (!closed) {
             close();
             owner.onClosed(this, disconnect);

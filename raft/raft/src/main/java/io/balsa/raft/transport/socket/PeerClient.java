@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -51,6 +50,7 @@ public final class PeerClient implements AutoCloseable {
     private final TransportProtocol protocol;
     private final SocketSettings sockets;
     private final @Nullable SharedSecret secret;
+    private final Function<PeerAddress, List<PeerListener>> listenersAt;
     private final Function<String, List<InetAddress>> resolver;
 
     /// @param own the first listener that this process will have; the others are assumed to be
@@ -76,6 +76,7 @@ public final class PeerClient implements AutoCloseable {
                         options.timing(),
                         own.isTls() ? tls : null);
         this.secret = options.secret();
+        this.listenersAt = options.listenersAt();
         this.resolver = resolver;
     }
 
@@ -143,7 +144,13 @@ public final class PeerClient implements AutoCloseable {
 
     private CompletableFuture<ByteString> call(
             PeerAddress name, Function<String, List<InetAddress>> hosts, ByteString request) {
-        var dialer = new Dialer(PossibleAddresses.of(name), sockets.family(), hosts, this::execute);
+        var dialer =
+                new Dialer(
+                        PossibleAddresses.of(name),
+                        listenersAt,
+                        sockets,
+                        host -> (host.equals(name.host()) ? hosts : resolver).apply(host),
+                        this::execute);
         var result = new CompletableFuture<ByteString>();
         execute(() -> attempt(dialer, request, result, new LinkedHashSet<>()));
         return result;
@@ -164,7 +171,12 @@ public final class PeerClient implements AutoCloseable {
                                 sockets.timing().connectNanos(),
                                 NANOSECONDS);
         dialer.next(
-                address -> new Call(address, request, response).start(),
+                (address, settings) ->
+                        new Call(
+                                        protocol.dial(address, TrafficKind.LEADERSHIP, settings),
+                                        request,
+                                        response)
+                                .start(),
                 failure -> fail(response, failure.reason()));
         var ignored =
                 response.whenCompleteAsync(
@@ -211,8 +223,11 @@ public final class PeerClient implements AutoCloseable {
                         .setProtocol(Handshake.PROTOCOL)
                         .setOldestProtocol(Handshake.OLDEST_PROTOCOL);
 
-        Call(InetSocketAddress to, ByteString request, CompletableFuture<ByteString> response) {
-            this.stream = protocol.dial(to, TrafficKind.LEADERSHIP, sockets);
+        Call(
+                TransportProtocol.OutboundStream stream,
+                ByteString request,
+                CompletableFuture<ByteString> response) {
+            this.stream = stream;
             this.request = request;
             this.response = response;
         }

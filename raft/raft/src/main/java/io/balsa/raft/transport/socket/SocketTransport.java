@@ -85,7 +85,9 @@ public final class SocketTransport implements PeerTransport {
                         settingsOf(listeners.getFirst(), sockets),
                         counters,
                         ScratchBuffer.usual(),
-                        new FlushScheduler(eventLoop.loop()));
+                        new FlushScheduler(eventLoop.loop()),
+                        options.listenersAt(),
+                        new PlaintextPeers());
         this.routes = new MemberRoutes(context, receivers, rateLimitedLog);
         this.inboundConnections =
                 new InboundConnections(context, receivers, routes, rateLimitedLog);

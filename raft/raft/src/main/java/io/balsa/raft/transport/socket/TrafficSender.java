@@ -6,6 +6,7 @@ import io.balsa.raft.transport.TransportOptions.TransportLimits;
 import io.balsa.raft.transport.message.MessageEncoder;
 import io.balsa.raft.transport.message.OutboundMessage;
 import io.balsa.raft.transport.protocol.Disconnect;
+import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.raft.transport.protocol.TrafficKind;
 import io.balsa.raft.transport.socket.AddressBook.PossibleAddresses;
 import io.balsa.raft.transport.v1.Wire.Hello;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /// Sends one kind of traffic to one member, and reconnects as often as necessary. Any thread may
 /// send. Everything else runs on the event loop.
@@ -101,26 +103,30 @@ final class TrafficSender implements OutboundConnection.Owner {
         }
     }
 
-    private void connect(InetSocketAddress address) {
+    private void connect(InetSocketAddress address, SocketSettings sockets) {
         if (!isClosed) {
-            connection =
-                    new OutboundConnection(context, member, context.stream(address, traffic), this);
-            scheduleSpare(address);
+            Supplier<OutboundConnection> attempts =
+                    () ->
+                            new OutboundConnection(
+                                    context,
+                                    member,
+                                    context.protocol().dial(address, traffic, sockets),
+                                    this);
+            connection = attempts.get();
+            scheduleSpare(attempts);
             connection.dial(traffic);
         }
     }
 
     /// A handshake may hang because its bytes were lost, or be slow because the member is busy. So
     /// the first attempt keeps its long timeout, and a fresh one may overtake it.
-    private void scheduleSpare(InetSocketAddress address) {
+    private void scheduleSpare(Supplier<OutboundConnection> attempts) {
         var silenceNanos = context.timing().pingNanos() * context.timing().pingsMissedMax();
         Runnable dialSpare =
                 () -> {
                     dropSpare();
-                    scheduleSpare(address);
-                    spare =
-                            new OutboundConnection(
-                                    context, member, context.stream(address, traffic), this);
+                    scheduleSpare(attempts);
+                    spare = attempts.get();
                     spare.dial(traffic);
                 };
         nextSpare = loop.schedule(dialSpare, silenceNanos, TimeUnit.NANOSECONDS);
@@ -151,12 +157,32 @@ final class TrafficSender implements OutboundConnection.Owner {
         }
         dropSpare();
         isOpen = true;
+        if (dialer.dropsTls()) {
+            context.plaintext().onConnected(this);
+            endOnceUnlisted(opened, true);
+        }
         dialer.onConnected();
         reachability.onHello(response);
         openedAt = System.nanoTime();
         reachability.onConnected(traffic);
         counters.setConnected(true);
         flush();
+    }
+
+    /// Ends a connection without TLS once its member should have TLS, but not before that member
+    /// has had time to learn so too.
+    private void endOnceUnlisted(OutboundConnection opened, boolean wasListed) {
+        if (isClosed || !opened.equals(connection)) {
+            return;
+        }
+        var isListed = dialer.isStillListed();
+        if (isListed || wasListed) {
+            Runnable again = () -> endOnceUnlisted(opened, isListed);
+            var unused =
+                    loop.schedule(again, context.timing().backoffMaxNanos(), TimeUnit.NANOSECONDS);
+        } else {
+            opened.end(Disconnect.rejection("its peer URL now has TLS: restart it with TLS"));
+        }
     }
 
     @Override
@@ -197,6 +223,7 @@ final class TrafficSender implements OutboundConnection.Owner {
         }
         dropSpare();
         connection = null;
+        context.plaintext().onDisconnected(this);
         if (isOpen) {
             onLost(disconnect);
         } else {
@@ -236,6 +263,7 @@ final class TrafficSender implements OutboundConnection.Owner {
         isClosed = true;
         queue.shut();
         dropSpare();
+        context.plaintext().onDisconnected(this);
         if (redial != null) {
             redial.cancel(false);
         }

@@ -1,6 +1,5 @@
 package io.balsa.server.api.etcd;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.balsa.kv.store.command.Command.SetPeerUrls;
@@ -105,7 +104,7 @@ public final class EtcdCluster {
                                 .build());
     }
 
-    /// The membership holds one address for each member. URLs that say more follow in the store.
+    /// The membership holds one address for each member. Its URLs follow in the store.
     private Request<MembershipEntry> withUrls(ClusterChange change, PeerUrls urls) {
         var request = changes.request(change.unconditional());
         return request.withAction(call ->
@@ -114,10 +113,6 @@ public final class EtcdCluster {
 
     private CompletableFuture<MembershipEntry> storeUrls(PeerUrls urls, MembershipEntry entry) {
         var id = memberAt(urls, entry);
-        var isUsual = urls.urls().equals(List.of(usualPeerUrl.apply(urls.address().toString())));
-        if (isUsual && directory.apply(id).peerUrls().isEmpty()) {
-            return completedFuture(entry);
-        }
         return store.executeAsCluster(new SetPeerUrls(id, urls.urls()))
                 .thenApply(_ -> entry)
                 .exceptionallyCompose(failure -> failedFuture(RequestFailure.afterWrite(failure)));

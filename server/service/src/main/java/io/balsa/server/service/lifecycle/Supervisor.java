@@ -192,6 +192,18 @@ public final class Supervisor {
         return current == null || current.member != null ? "" : current.problem;
     }
 
+    /// The peer URLs of the member at `address`; empty if they are unknown. Those that the cluster
+    /// has stored outrank the `listed` ones of the configuration. Thread-safe.
+    public List<String> peerUrlsAt(Address address, List<String> listed) {
+        var current = attempt;
+        var running = current == null ? null : current.member;
+        if (running == null) {
+            return current != null && current.owner == null ? listed : List.of();
+        }
+        var stored = running.peerUrlsAt(address.toString());
+        return stored == null ? List.of() : stored.isEmpty() ? listed : stored;
+    }
+
     /// Serves a request on the peer port. Never fails: errors are a part of the response.
     ///
     /// @param caller its certificate and address, for the audit log
@@ -488,7 +500,8 @@ public final class Supervisor {
                             log,
                             stores.snapshots(),
                             files,
-                            predecessors);
+                            predecessors,
+                            files.committed().index());
             member = started;
             problem = "";
             tick(started);
@@ -654,7 +667,20 @@ public final class Supervisor {
             GuardedLog log,
             SnapshotStore snapshots,
             RecoveryFiles files,
-            List<Long> predecessors) {
+            List<Long> predecessors,
+            long recalledIndex) {
+        /// Null while its store may be older than it was before the start.
+        @Nullable List<String> peerUrlsAt(String address) {
+            var state = member.node().state();
+            if (state.log().appliedIndex() < Math.min(recalledIndex, state.log().last().index())) {
+                return null;
+            }
+            return state.membership().addresses().entrySet().stream()
+                    .filter(each -> each.getValue().equals(address))
+                    .flatMap(each -> member.attributesOf(each.getKey()).peerUrls().stream())
+                    .toList();
+        }
+
         /// @param caller the id of a member that wants to know whether it was removed
         JoinResponse describe(long caller) {
             var state = member.node().state();

@@ -80,6 +80,10 @@ public final class MemberPublication {
         return change == null ? null : store.executeAsCluster(change);
     }
 
+    private static boolean hasTls(MemberAttributes member) {
+        return member.peerUrls().stream().allMatch(PeerUrls::isTls);
+    }
+
     /// The next difference between the store and what it should hold; null if there is none.
     private @Nullable ChangeMember change(RaftState state) {
         var self = state.member();
@@ -87,9 +91,11 @@ public final class MemberPublication {
         if (!known.name().equals(own.name()) || !known.clientUrls().equals(own.clientUrls())) {
             return new PublishMember(self, own.name(), own.clientUrls());
         }
-        // Those that an operator has set take precedence.
-        var address = state.membership().addresses().getOrDefault(self, "");
-        if (known.peerUrls().isEmpty() && PeerUrls.describe(own.peerUrls(), address)) {
+        // Those that an operator has set take precedence, unless it has started with another
+        // scheme.
+        var isOutdated =
+                known.peerUrls().isEmpty() || (!published.isDone() && hasTls(known) != hasTls(own));
+        if (isOutdated && !own.peerUrls().isEmpty()) {
             return new SetPeerUrls(self, own.peerUrls());
         }
         return store.members().keySet().stream()

@@ -1,5 +1,7 @@
 package io.balsa.server.service.membership;
 
+import io.balsa.raft.transport.PeerListener;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -47,6 +49,24 @@ public record PeerUrls(List<String> urls) {
     public String preferred() {
         var order = Comparator.comparing(Address::isLoopback).thenComparing(Address::toString);
         return urls.stream().min(Comparator.comparing(PeerUrls::addressOf, order)).orElseThrow();
+    }
+
+    public static boolean isTls(String url) {
+        return url.startsWith("https:") || url.startsWith("unixs:");
+    }
+
+    /// Where other members may dial the member at `address`. After a move, only the schemes of its
+    /// URLs still hold. A loopback URL beside others is meant for its own machine.
+    public List<PeerListener> listeners(Address address) {
+        var isMoved = !address().equals(address);
+        return urls.stream()
+                .filter(url -> !addressOf(url).isLoopback() || address().isLoopback())
+                .map(url ->
+                        new PeerListener(
+                                (isMoved ? address : addressOf(url)).peerAddress(),
+                                url.startsWith("unix"),
+                                isTls(url)))
+                .toList();
     }
 
     /// Whether `urls` stand for this peer address. They do not after the member has been moved.

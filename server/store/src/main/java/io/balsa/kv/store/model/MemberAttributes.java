@@ -5,7 +5,7 @@ import java.util.List;
 /// What the cluster knows about a member in addition to its id and its peer address.
 ///
 /// @param name empty until the member has started
-/// @param peerUrls as the operator wrote them; empty if the peer address says everything
+/// @param peerUrls as the operator wrote them; empty if only the peer address is known
 public record MemberAttributes(String name, List<String> clientUrls, List<String> peerUrls) {
     /// The attributes of a member that has never started.
     public static final MemberAttributes NONE = new MemberAttributes("", List.of(), List.of());

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.helpers.NOPLogger;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -84,7 +85,9 @@ class MemberRoutesTest {
                                 tls),
                         counters,
                         ScratchBuffer.usual(),
-                        new FlushScheduler(eventLoop.loop()));
+                        new FlushScheduler(eventLoop.loop()),
+                        address -> List.of(),
+                        new PlaintextPeers());
         return new MemberRoutes(
                 context, new Receivers(), RateLimitedLog.everyMinute(NOPLogger.NOP_LOGGER));
     }
