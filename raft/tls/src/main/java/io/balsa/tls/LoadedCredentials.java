@@ -136,7 +136,11 @@ record LoadedCredentials(
             throws TlsException {
         var file = files.file(part);
         try {
-            var certificates = Pem.certificates(files.bytes(part));
+            var isVerifiedByJava = part == Part.AUTHORITIES || files.source().isPeer();
+            var certificates =
+                    isVerifiedByJava
+                            ? Pem.certificates(files.bytes(part))
+                            : Pem.presentedCertificates(files.bytes(part));
             if (!certificates.isEmpty()) {
                 return certificates;
             }

@@ -72,7 +72,21 @@ public final class Pem {
     public static List<X509Certificate> certificates(byte[] pem) throws CertificateException {
         var certificates = new ArrayList<X509Certificate>();
         for (var block : blocks(pem, CERTIFICATE)) {
-            certificates.add(certificate(block));
+            certificates.add(certificate(certificateBytes(block)));
+        }
+        return List.copyOf(certificates);
+    }
+
+    /// Like [#certificates], for a chain that is only presented to others, and so needs no names.
+    static List<X509Certificate> presentedCertificates(byte[] pem) throws CertificateException {
+        var certificates = new ArrayList<X509Certificate>();
+        for (var block : blocks(pem, CERTIFICATE)) {
+            var der = certificateBytes(block);
+            try {
+                certificates.add(certificate(der));
+            } catch (CertificateException unreadable) {
+                certificates.add(new UnnamedCertificate(der));
+            }
         }
         return List.copyOf(certificates);
     }
@@ -114,7 +128,7 @@ public final class Pem {
         var block = first(blocks(pem, ".*PUBLIC KEY|" + CERTIFICATE), "public key", "PUBLIC KEY");
         try {
             return switch (block.label) {
-                case CERTIFICATE -> certificate(block).getPublicKey();
+                case CERTIFICATE -> certificate(certificateBytes(block)).getPublicKey();
                 case "RSA PUBLIC KEY" -> fromX509(TraditionalKeys.toX509(block.der()));
                 default -> fromX509(block.der());
             };
@@ -138,14 +152,18 @@ public final class Pem {
         return decode(factory -> factory.generatePublic(new X509EncodedKeySpec(der)));
     }
 
-    private static X509Certificate certificate(Block block) throws CertificateException {
+    private static byte[] certificateBytes(Block block) throws CertificateException {
         try {
-            return (X509Certificate)
-                    CertificateFactory.getInstance("X.509")
-                            .generateCertificate(new ByteArrayInputStream(block.der()));
+            return block.der();
         } catch (IllegalArgumentException corrupt) {
             throw new CertificateException(corrupt);
         }
+    }
+
+    static X509Certificate certificate(byte[] der) throws CertificateException {
+        return (X509Certificate)
+                CertificateFactory.getInstance("X.509")
+                        .generateCertificate(new ByteArrayInputStream(der));
     }
 
     private static List<Block> blocks(byte[] pem, String labels) {
