@@ -20,10 +20,11 @@ import javax.net.ssl.SSLContext;
 /// The certificate and key of this process, and the CAs that it trusts, loaded from files that may
 /// be rotated while it runs.
 ///
-/// The files are polled. New content is used for new connections once two consecutive polls have
-/// found it unchanged; open connections are unaffected. If the new files are invalid, a warning is
-/// logged once and the old ones stay in use. The revocation list is the exception: while it is
-/// invalid, every certificate is rejected, because the old list may lack a revocation.
+/// A valid new certificate or revocation list applies to the next connection. Other changes apply
+/// once two consecutive polls have found them unchanged, because a file may be half-written. Open
+/// connections are unaffected. If the new files are invalid, a warning is logged once and the old
+/// ones stay in use. The revocation list is the exception: while it is invalid, every certificate
+/// is rejected, because the old list may lack a revocation.
 ///
 /// Each reload creates a new [SSLContext]. Its engines resume no sessions, so every connection
 /// verifies the other side's certificate.
@@ -44,6 +45,7 @@ public final class Credentials implements AutoCloseable {
     private final ExpiryWarnings warnings;
     private volatile LoadedCredentials loaded;
     private volatile SSLContext context;
+    private volatile List<Object> stamps = List.of();
     private TlsFileContents lastLoaded;
     private RevocationList revocations;
     private @Nullable RevocationList seenRevocations;
@@ -91,21 +93,44 @@ public final class Credentials implements AutoCloseable {
         return credentials;
     }
 
-    /// Loads `files` once, for a short-lived process. Need not be closed.
+    /// Loads `files` without polling them, for a short-lived process. Need not be closed.
     ///
     /// @throws TlsException if the files cannot be used
     public static Credentials loadOnce(TlsFiles files) throws TlsException {
         return new Credentials("this process", files, Clock.systemUTC());
     }
 
-    /// Loads `files`. They are reloaded only by calls to [#poll].
+    /// Loads `files`. The caller must [#poll] them.
     static Credentials unwatched(String name, TlsFiles files, Clock clock) throws TlsException {
         return new Credentials(name, files, clock);
     }
 
     /// The context for new connections.
     public SSLContext context() {
+        var now = TlsFileContents.stamps(files);
+        if (!now.equals(stamps)) {
+            reloadWhatIsValid(now);
+        }
         return context;
+    }
+
+    /// Leaves it to [#poll] to report problems, which may be over in a moment.
+    private synchronized void reloadWhatIsValid(List<Object> now) {
+        try {
+            use(RevocationList.read(files.revocations()));
+        } catch (TlsException broken) {
+            LOG.debug("cannot use the revocation list for {} yet", name, broken);
+        }
+        try {
+            var found = TlsFileContents.read(files);
+            if (!found.equals(lastLoaded) && found.hasAuthoritiesOf(lastLoaded)) {
+                use(LoadedCredentials.of(found, clock.instant()));
+                lastLoaded = found;
+            }
+        } catch (TlsException broken) {
+            LOG.debug("cannot use the TLS files for {} yet", name, broken);
+        }
+        stamps = now;
     }
 
     /// Which protocols and certificates are accepted.
@@ -172,18 +197,21 @@ public final class Credentials implements AutoCloseable {
     private void reload(TlsFileContents found) {
         lastLoaded = found;
         try {
-            var loaded = LoadedCredentials.of(found, clock.instant());
-            warnOfRisks(this.loaded.peer(), loaded.peer());
-            this.loaded = loaded;
-            context = loaded.newContext(revocations);
-            warnOfDefect();
-            LOG.info(
-                    "reloaded the TLS files for {}{}",
-                    name,
-                    expiry().map(expiry -> ", the certificate expires at " + expiry).orElse(""));
+            use(LoadedCredentials.of(found, clock.instant()));
         } catch (TlsException broken) {
             keep(String.valueOf(broken.getMessage()));
         }
+    }
+
+    private void use(LoadedCredentials loaded) {
+        warnOfRisks(this.loaded.peer(), loaded.peer());
+        this.loaded = loaded;
+        context = loaded.newContext(revocations);
+        warnOfDefect();
+        LOG.info(
+                "reloaded the TLS files for {}{}",
+                name,
+                expiry().map(expiry -> ", the certificate expires at " + expiry).orElse(""));
     }
 
     private void pollRevocations() {
@@ -193,7 +221,14 @@ public final class Credentials implements AutoCloseable {
         } catch (TlsException broken) {
             found = RevocationList.unusable(broken);
         }
-        if (found.equals(seenRevocations) && !found.equals(revocations)) {
+        if (found.equals(seenRevocations)) {
+            use(found);
+        }
+        seenRevocations = found;
+    }
+
+    private void use(RevocationList found) {
+        if (!found.equals(revocations)) {
             revocations = found;
             context = loaded.newContext(found);
             if (found.problem() == null) {
@@ -205,7 +240,6 @@ public final class Credentials implements AutoCloseable {
                         found.problem());
             }
         }
-        seenRevocations = found;
     }
 
     private void warnOfDefect() {

@@ -11,8 +11,13 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /// The content of the files at one instant. Two are equal if no byte has changed.
 ///
@@ -81,6 +86,30 @@ record TlsFileContents(Map<Part, Content> contents, TlsFiles source) {
                             .formatted(file, broken.getMessage()),
                     broken);
         }
+    }
+
+    /// What changes when a certificate, a key or the revocation list is written. Reads no file.
+    static List<Object> stamps(TlsFiles files) {
+        return Stream.concat(
+                        Stream.of(files.own(), files.outbound())
+                                .filter(Objects::nonNull)
+                                .flatMap(each -> Stream.of(each.certificate(), each.key())),
+                        Stream.ofNullable(files.revocations()))
+                .map(TlsFileContents::stamp)
+                .toList();
+    }
+
+    private static Object stamp(Path file) {
+        try {
+            var found = Files.readAttributes(file, BasicFileAttributes.class);
+            return Arrays.asList(found.fileKey(), found.lastModifiedTime(), found.size());
+        } catch (IOException unreadable) {
+            return List.of();
+        }
+    }
+
+    boolean hasAuthoritiesOf(TlsFileContents other) {
+        return Objects.equals(contents.get(Part.AUTHORITIES), other.contents.get(Part.AUTHORITIES));
     }
 
     boolean has(Part part) {

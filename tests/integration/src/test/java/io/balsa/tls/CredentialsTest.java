@@ -43,6 +43,20 @@ class CredentialsTest {
     }
 
     @Test
+    void usesANewCertificateAtOnceUnlessItsKeyIsMissing() throws Exception {
+        var next = authority.issue("member", Duration.ofDays(300));
+        try (var credentials = unwatched()) {
+            var before = credentials.context();
+
+            Files.writeString(directory.resolve("member.pem"), next.certificate());
+            assertThat(credentials.context()).isSameAs(before);
+
+            next.write(directory, "member");
+            assertThat(credentials.context()).isNotSameAs(before);
+        }
+    }
+
+    @Test
     void acceptsKeyAndCertificateInOneFile() throws Exception {
         var issued = authority.issue("member");
         var both =
@@ -114,12 +128,13 @@ class CredentialsTest {
     }
 
     @Test
-    void usesNewFilesOnceTheyStayTheSame() throws Exception {
+    void usesNewAuthoritiesOnceTheyStayTheSame() throws Exception {
         try (var credentials = unwatched()) {
             var first = credentials.context();
             credentials.poll();
             assertThat(credentials.context()).isSameAs(first);
 
+            TestAuthority.named("next").write(directory.resolve("ca.pem"));
             authority.issue("member", Duration.ofHours(5)).write(directory, "member");
             credentials.poll();
             assertThat(credentials.context()).isSameAs(first);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.raft.testkit.certificate.TestAuthority;
 import io.balsa.raft.testkit.certificate.TestAuthority.Issued;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -19,6 +20,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 
+import javax.net.ssl.SSLContext;
+
 @Isolated("it reads the log")
 class PeerCertificateTest {
     @RegisterExtension final CapturedLog log = new CapturedLog(Credentials.class);
@@ -28,6 +31,7 @@ class PeerCertificateTest {
     private final TestAuthority authority = TestAuthority.named("authority");
     private final TestAuthority next = TestAuthority.named("next");
     private TlsFiles files = new TlsFiles(null, null);
+    private @Nullable SSLContext context;
 
     @BeforeEach
     void writeFiles() throws IOException {
@@ -103,17 +107,20 @@ class PeerCertificateTest {
     }
 
     private Credentials open() throws TlsException {
-        return Credentials.unwatched("a test", files, Clock.systemUTC());
+        var credentials = Credentials.unwatched("a test", files, Clock.systemUTC());
+        context = credentials.context();
+        return credentials;
     }
 
     private List<String> warnings() {
         return log.all().stream().filter(line -> line.startsWith("WARN")).toList();
     }
 
-    private static boolean reloads(Credentials credentials) {
-        var before = credentials.context();
+    private boolean reloads(Credentials credentials) {
+        var before = context;
         credentials.poll();
         credentials.poll();
-        return !credentials.context().equals(before);
+        context = credentials.context();
+        return !context.equals(before);
     }
 }

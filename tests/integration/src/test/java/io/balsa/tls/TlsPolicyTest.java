@@ -126,8 +126,6 @@ class TlsPolicyTest {
         assertThat(connect(client, server, HOST)).isEqualTo(ACCEPTED);
 
         revoke(member);
-        server.poll();
-        server.poll();
 
         assertThat(connect(client, server, HOST)).contains("is revoked");
         assertThat(connect(server, client, HOST)).contains("is revoked");
