@@ -67,10 +67,16 @@ final class ModelRules {
 
     private static boolean conflicts(List<Operation> path) {
         var puts = path.stream().filter(Put.class::isInstance).map(Put.class::cast).toList();
-        var deletes =
-                path.stream().filter(DeleteRange.class::isInstance).map(DeleteRange.class::cast);
-        return puts.stream().map(Put::key).distinct().count() < puts.size()
-                || deletes.anyMatch(
-                        delete -> puts.stream().anyMatch(put -> delete.keys().contains(put.key())));
+        for (var i = 0; i < path.size(); i++) {
+            for (var k = 0; k < path.size(); k++) {
+                if (path.get(i) instanceof DeleteRange delete
+                        && path.get(k) instanceof Put put
+                        && delete.keys().contains(put.key())
+                        && !(i < k && delete.keys().isUnbounded() && !put.requiresKey())) {
+                    return true;
+                }
+            }
+        }
+        return puts.stream().map(Put::key).distinct().count() < puts.size();
     }
 }

@@ -124,8 +124,17 @@ class RequestValidationTest {
     void aBranchMayNotPutWhatItDeletesInWhicheverOrder() {
         assertThat(problem(txn(put("b"), delete("a", "c")))).isEqualTo(Problem.DUPLICATE_KEY);
         assertThat(problem(txn(delete("a", "c"), put("b")))).isEqualTo(Problem.DUPLICATE_KEY);
-        assertThat(problem(txn(delete("a", "\0"), put("b")))).isEqualTo(Problem.DUPLICATE_KEY);
+        assertThat(problem(txn(put("b"), delete("a", "\0")))).isEqualTo(Problem.DUPLICATE_KEY);
         assertThat(problem(txn(delete("a", "b"), put("b")))).isNull();
+    }
+
+    @Test
+    void aBranchMayPutAfterAnUnboundedDeletion() {
+        var keepingItsValue = new Operation.Put(Bytes.of("b"), null, 0L, false);
+
+        assertThat(problem(txn(delete("a", "\0"), put("b")))).isNull();
+        assertThat(problem(txn(delete("a", "\0"), keepingItsValue)))
+                .isEqualTo(Problem.DUPLICATE_KEY);
     }
 
     @Test

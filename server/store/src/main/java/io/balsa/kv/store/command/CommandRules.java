@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
-import java.util.function.UnaryOperator;
+import java.util.TreeMap;
 
 /// Validation rules that do not depend on the state. They are checked before a command is proposed
 /// and again when it is applied, so a command that violates them is never executed.
@@ -106,14 +105,16 @@ public final class CommandRules {
 
     /// Finds conflicts in a branch of a transaction: keys that are put twice, or put and deleted.
     static final class KeyConflicts {
-        private final TreeSet<Bytes> puts = new TreeSet<>();
+        /// Whether each put needs its key to exist.
+        private final TreeMap<Bytes, Boolean> puts = new TreeMap<>();
+
         private final List<KeyRange> deletes = new ArrayList<>();
 
         /// A delete is compared with the puts that were added before it, so both orders are tried.
-        private final UnaryOperator<List<Operation>> order;
+        private final boolean isReversed;
 
-        private KeyConflicts(UnaryOperator<List<Operation>> order) {
-            this.order = order;
+        private KeyConflicts(boolean isReversed) {
+            this.isReversed = isReversed;
         }
 
         /// Whether any path through `branch` puts a key twice, or both puts and deletes it. Two
@@ -123,13 +124,13 @@ public final class CommandRules {
             var isTrivial =
                     branch.isEmpty() || (branch.size() == 1 && !(branch.getFirst() instanceof Txn));
             return !isTrivial
-                    && !(new KeyConflicts(same -> same).addAll(branch)
-                            && new KeyConflicts(List::reversed).addAll(branch));
+                    && !(new KeyConflicts(false).addAll(branch)
+                            && new KeyConflicts(true).addAll(branch));
         }
 
         /// Returns false if an operation conflicts.
         private boolean addAll(List<Operation> branch) {
-            for (var operation : order.apply(branch)) {
+            for (var operation : isReversed ? branch.reversed() : branch) {
                 if (!add(operation)) {
                     return false;
                 }
@@ -139,7 +140,7 @@ public final class CommandRules {
 
         private boolean add(Operation operation) {
             return switch (operation) {
-                case Put put -> puts.add(put.key());
+                case Put put -> puts.put(put.key(), put.requiresKey()) == null;
                 case DeleteRange delete -> !putsInto(delete.keys()) && deletes.add(delete.keys());
                 case Txn txn -> addEither(txn);
                 case RangeQuery _ -> true;
@@ -147,24 +148,29 @@ public final class CommandRules {
         }
 
         private boolean addEither(Txn txn) {
-            var either = new KeyConflicts(order);
-            var or = new KeyConflicts(order);
+            var either = new KeyConflicts(isReversed);
+            var or = new KeyConflicts(isReversed);
             if (!either.addAll(txn.success()) || !or.addAll(txn.failure())) {
                 return false;
             }
-            either.puts.addAll(or.puts);
+            or.puts.forEach((key, needs) -> either.puts.merge(key, needs, Boolean::logicalOr));
             either.deletes.addAll(or.deletes);
             if (either.deletes.stream().anyMatch(this::putsInto)
-                    || either.puts.stream().anyMatch(puts::contains)) {
+                    || either.puts.keySet().stream().anyMatch(puts::containsKey)) {
                 return false;
             }
-            puts.addAll(either.puts);
+            puts.putAll(either.puts);
             deletes.addAll(either.deletes);
             return true;
         }
 
         private boolean putsInto(KeyRange range) {
-            var first = puts.ceiling(range.key());
+            // As in etcd, a transaction may delete all keys from some key on, and then put new
+            // ones.
+            if (isReversed && range.isUnbounded()) {
+                return puts.tailMap(range.key()).containsValue(true);
+            }
+            var first = puts.ceilingKey(range.key());
             return first != null && range.contains(first);
         }
     }

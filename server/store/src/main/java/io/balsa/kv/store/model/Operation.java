@@ -60,7 +60,8 @@ public sealed interface Operation
     /// and each sees the writes before it. A compare-and-set is one compare and one put.
     ///
     /// All branches, including those of nested transactions, are chosen before anything is written.
-    /// A branch must not put a key twice, or both put and delete it ([Problem#DUPLICATE_KEY]).
+    /// A branch must not put a key twice, or both put and delete it ([Problem#DUPLICATE_KEY]),
+    /// except that a put may follow the deletion of an unbounded range.
     record Txn(List<Compare> compares, List<Operation> success, List<Operation> failure)
             implements Operation {
         /// Maximum nesting depth, including the outermost transaction. Part of the format.
