@@ -111,13 +111,10 @@ record GatewayMethod<Q, A>(
 
     /// Without a body, a method that takes one message gets an empty one.
     private List<Q> requests(ByteBuffer body) throws BadRequest {
-        var messages = RequestReader.read(body, emptyRequest);
-        if (definition.getMethodDescriptor().getType().clientSendsOneMessage()) {
-            if (messages.size() > 1) {
-                throw new BadRequest("unexpected content after the JSON object");
-            } else if (messages.isEmpty()) {
-                messages = List.of(emptyRequest);
-            }
+        var takesOne = definition.getMethodDescriptor().getType().clientSendsOneMessage();
+        var messages = RequestReader.read(body, emptyRequest, takesOne);
+        if (takesOne && messages.isEmpty()) {
+            messages = List.of(emptyRequest);
         } else if (messages.size() > MESSAGES_MAX) {
             throw new BadRequest(
                     "%d messages: send at most %d in one request"

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadFeature;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
@@ -30,8 +31,8 @@ import java.util.List;
 /// Reads protobuf messages from JSON, and reports the position of errors.
 ///
 /// Like etcd, it accepts field names as in the .proto files or in camel case, numbers as strings,
-/// and enums by name or number, and it ignores unknown fields. Protobuf's own `JsonFormat` also
-/// accepts invalid JSON, and does not say which field is wrong.
+/// and enums by name or number. It ignores unknown fields, and takes the last of duplicate ones.
+/// Protobuf's own `JsonFormat` also accepts invalid JSON, and does not say which field is wrong.
 final class RequestReader {
     /// The maximum number of tokens in a request; a transaction with 10,000 operations has fewer.
     /// Many empty messages would take much more memory than their JSON.
@@ -39,7 +40,11 @@ final class RequestReader {
 
     private static final int FIELD_BYTES = 128;
 
-    private static final JsonFactory JSON = Json.parsers(TOKENS_MAX);
+    private static final JsonFactory JSON =
+            Json.parsers(TOKENS_MAX)
+                    .rebuild()
+                    .disable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                    .build();
 
     private final JsonParser json;
 
@@ -56,12 +61,15 @@ final class RequestReader {
         return (long) FIELD_BYTES * fields;
     }
 
-    /// All messages in a body, one after the other.
-    static List<Message> read(ByteBuffer body, Message prototype) throws BadRequest {
+    /// The messages in a body, one after the other.
+    ///
+    /// @param onlyFirst whether to ignore all that follows the first
+    static List<Message> read(ByteBuffer body, Message prototype, boolean onlyFirst)
+            throws BadRequest {
         var messages = new ArrayList<Message>();
         try (var json = JSON.createParser(Json.reader(body))) {
             var reader = new RequestReader(json);
-            while (json.nextToken() != null) {
+            while ((messages.isEmpty() || !onlyFirst) && json.nextToken() != null) {
                 var message = prototype.newBuilderForType();
                 if (json.currentToken() != JsonToken.VALUE_NULL) {
                     reader.fill(message);
@@ -106,6 +114,7 @@ final class RequestReader {
 
     private void set(Message.Builder message, FieldDescriptor field)
             throws IOException, BadRequest {
+        message.clearField(field);
         var choice = field.getContainingOneof();
         if (choice != null && message.hasOneof(choice)) {
             throw wrong(
@@ -113,15 +122,29 @@ final class RequestReader {
                             .formatted(message.getOneofFieldDescriptor(choice).getName()));
         }
         if (!field.isRepeated()) {
-            message.setField(field, value(message, field));
+            if (!isIgnoredName(field)) {
+                message.setField(field, value(message, field));
+            }
             return;
         }
         if (json.currentToken() != JsonToken.START_ARRAY) {
             throw wrong("an array");
         }
         while (json.nextToken() != JsonToken.END_ARRAY) {
-            message.addRepeatedField(field, value(message, field));
+            if (!isIgnoredName(field)) {
+                message.addRepeatedField(field, value(message, field));
+            }
         }
+    }
+
+    /// etcd ignores a name that its enum does not have. In a comparison, that could make a
+    /// transaction overwrite what it should have kept.
+    private boolean isIgnoredName(FieldDescriptor field) throws IOException {
+        return field.getJavaType() == FieldDescriptor.JavaType.ENUM
+                && json.currentToken() == JsonToken.VALUE_STRING
+                && field.getEnumType().findValueByName(json.getText()) == null
+                && field.getFile().getPackage().matches("etcdserverpb|authpb")
+                && !field.getContainingType().getName().equals("Compare");
     }
 
     private Object value(Message.Builder message, FieldDescriptor field)

@@ -18,7 +18,7 @@ class FieldNamesTest {
     void theGatewayKeepsNone() throws Exception {
         var name = "gateway".repeat(7_000);
 
-        RequestReader.read(objectWith(name), RangeRequest.getDefaultInstance());
+        RequestReader.read(objectWith(name), RangeRequest.getDefaultInstance(), true);
 
         assertThat(isInternedElsewhere(name)).isFalse();
     }

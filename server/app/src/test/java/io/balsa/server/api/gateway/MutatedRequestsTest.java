@@ -72,7 +72,8 @@ class MutatedRequestsTest {
 
     private static boolean read(String json, Message prototype) {
         try {
-            return !RequestReader.read(ByteBuffer.wrap(json.getBytes(UTF_8)), prototype).isEmpty();
+            return !RequestReader.read(ByteBuffer.wrap(json.getBytes(UTF_8)), prototype, false)
+                    .isEmpty();
         } catch (BadRequest told) {
             return false;
         }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.Base64;
 
@@ -76,21 +77,40 @@ class GatewayTest {
             quoteCharacter = '`',
             value = {
                 "{'key':'YQ=='                     | malformed JSON at line 1, column",
-                "{'key':'YQ==','key':'YQ=='}       | malformed JSON at line 1, column 20",
                 "{key:'YQ=='}                      | malformed JSON at line 1, column 2",
                 "{'key':'!!'}                      | line 1, column 8: /key must be",
                 "{'key':5}                         | line 1, column 8: /key must be",
                 "{'key':'YQ==','limit':'x'}        | line 1, column 23: /limit must be",
                 "{'key':'YQ==','limit':1.5}        | line 1, column 23: /limit must be",
                 "{'key':'YQ==','keys_only':1}      | line 1, column 27: /keys_only must be",
-                "{'key':'YQ==','sort_order':'UP'}  | must be one of NONE, ASCEND, DESCEND",
                 "[]                                | line 1, column 1: the body must be",
-                "{'key':'YQ=='} {'key':'YQ=='}     | after the JSON object",
             })
     void saysWhereARequestIsWrong(String body, String reason) {
         var reply = http.post(members.alone(), "/v3/kv/range", body);
 
         assertThat(reply).startsWith("400 ").endsWith(",\"code\":3}").contains(reason);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'key':'Yg==','key':'YQ=='}",
+                "{'key':'YQ==','sort_order':'UP'}",
+                "{'key':'YQ=='} {'key':'Yg=='} and more",
+            })
+    void isAsLenientAsEtcd(String body) {
+        var server = members.alone();
+        http.post(server, "/v3/kv/put", "{'key':'YQ=='}");
+
+        assertThat(http.post(server, "/v3/kv/range", body)).contains("\"count\":\"1\"");
+    }
+
+    @Test
+    void rejectsAMisspelledComparison() {
+        var body = "{'compare':[{'key':'YQ==','target':'value'}]}";
+
+        assertThat(http.post(members.alone(), "/v3/kv/txn", body))
+                .contains("must be one of VERSION");
     }
 
     @Test
