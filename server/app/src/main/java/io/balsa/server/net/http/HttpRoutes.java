@@ -126,7 +126,7 @@ public final class HttpRoutes implements HttpHandler {
         }
         var allow = allowed.stream().collect(joining(", "));
         if (request.method() == HttpMethod.OPTIONS) {
-            return new HttpResponse(204, Map.of("allow", allow), ByteBuffer.allocate(0));
+            return new HttpResponse(200, Map.of("allow", allow), ByteBuffer.allocate(0));
         }
         var message = "%s does not allow %s, only %s".formatted(path, request.method(), allow);
         return HttpResponse.error(405, message).with("allow", allow);

@@ -38,7 +38,7 @@ public record WebOrigins(HttpHandler handler, Set<String> allowed) implements Ht
                             "access-control-allow-methods", "GET, POST, PUT, DELETE, OPTIONS",
                             "access-control-allow-headers", "accept, content-type, authorization",
                             "access-control-max-age", "600");
-            var preflight = new HttpResponse(204, permission, ByteBuffer.allocate(0));
+            var preflight = new HttpResponse(200, permission, ByteBuffer.allocate(0));
             return completedStage(readable(preflight, origin));
         }
         return handler.handle(request).thenApply(response -> readable(response, origin));

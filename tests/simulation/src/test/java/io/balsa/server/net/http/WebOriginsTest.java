@@ -35,7 +35,7 @@ class WebOriginsTest {
         assertThat(allowed.headers().firstValue(ALLOW_ORIGIN)).hasValue("http://b:81");
         assertThat(own.statusCode()).isEqualTo(200);
         assertThat(own.headers().firstValue(ALLOW_ORIGIN)).isEmpty();
-        assertThat(requested.statusCode()).isEqualTo(204);
+        assertThat(requested.statusCode()).isEqualTo(200);
         assertThat(requested.headers().firstValue(ALLOW_ORIGIN)).hasValue("https://a.example");
         assertThat(requested.headers().firstValue("access-control-allow-headers"))
                 .hasValueSatisfying(headers -> assertThat(headers).contains("content-type"));

@@ -133,7 +133,7 @@ class HealthRoutesTest {
         var options = http.send(server, "OPTIONS", "/kv/a", "");
         var wrong = http.send(server, "DELETE", "/write", "");
 
-        assertThat(options.statusCode()).isEqualTo(204);
+        assertThat(options.statusCode()).isEqualTo(200);
         assertThat(options.headers().firstValue("allow")).contains("GET, POST, DELETE, HEAD");
         assertThat(wrong.statusCode()).isEqualTo(405);
         assertThat(wrong.headers().firstValue("allow")).contains("POST");
