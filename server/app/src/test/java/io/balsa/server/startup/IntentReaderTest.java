@@ -92,7 +92,7 @@ class IntentReaderTest {
                 "cluster.initial_members=nonsense | expected a list such as",
                 "cluster.initial_members=a=a:1 | invalid peer URL",
                 "cluster.initial_members=a=http://a:1,b=http://a:1 | two members are at a:1",
-                "cluster.initial_members=a=http://a:1,b=https://b:1 | has no peer certificate",
+                "cluster.initial_members=a=https://a:1,b=http://b:1 | it has no peer certificate",
                 "cluster.initial_members=a=http://a:1 cluster.join=true | no other member is",
                 "cluster.join_addrs=127.0.0.1:2380 | no other member is listed",
                 "cluster.join_addrs=10.0.0.1:2380 | could not connect to this one at 127.0.0.1",
