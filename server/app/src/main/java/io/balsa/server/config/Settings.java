@@ -535,8 +535,9 @@ public final class Settings {
             row(
                             "tracing.endpoint",
                             COLLECTOR,
-                            "Send [traces](tracing.md) to this OTLP/HTTP collector, such"
-                                    + " as `http://127.0.0.1:4318/v1/traces`.")
+                            "Send [traces](tracing.md) to this OTLP collector:"
+                                    + " `http://HOST:4317` for gRPC, `http://HOST:4318/v1/traces`"
+                                    + " for HTTP.")
                     .etcd("distributed-tracing-address");
     public static final Setting<Double> TRACING_RATIO =
             row(

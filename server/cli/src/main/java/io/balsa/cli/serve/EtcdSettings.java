@@ -438,16 +438,13 @@ final class EtcdSettings {
         }
     }
 
-    /// etcd exports by OTLP/gRPC, and Balsa by OTLP/HTTP, which collectors serve on the next port.
     private void tracing() {
         var address = flags.takeText("distributed-tracing-address", "localhost:4317");
-        var endpoint = "http://%s/v1/traces".formatted(address.replaceFirst(":4317$", ":4318"));
         var perMillion = flags.takeNumber("distributed-tracing-sampling-rate", 0);
 
-        put(Settings.TRACING_ENDPOINT, endpoint);
+        put(Settings.TRACING_ENDPOINT, "http://" + address);
         put(Settings.TRACING_RATIO, perMillion / 1e6);
         put(Settings.TRACING_SERVICE, flags.takeText("distributed-tracing-service-name", "etcd"));
-        notes.add("traces are sent by OTLP/HTTP, not OTLP/gRPC, to " + endpoint);
     }
 
     /// The URLs in one of etcd's flags.

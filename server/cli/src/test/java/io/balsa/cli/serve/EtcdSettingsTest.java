@@ -71,14 +71,14 @@ class EtcdSettingsTest {
     }
 
     @Test
-    void tracesToTheHttpPortOfTheCollector() throws ConfigException {
+    void tracesOverGrpc() throws ConfigException {
         var config =
                 config(
                         "--experimental-enable-distributed-tracing"
                                 + " --distributed-tracing-address=otel:4317"
                                 + " --distributed-tracing-sampling-rate=100");
 
-        var endpoint = URI.create("http://otel:4318/v1/traces");
+        var endpoint = URI.create("http://otel:4317");
         assertThat(config.get(Settings.TRACING_ENDPOINT)).isEqualTo(endpoint);
         assertThat(config.get(Settings.TRACING_RATIO)).isEqualTo(0.0001);
         assertThat(config.get(Settings.TRACING_SERVICE)).isEqualTo("etcd");

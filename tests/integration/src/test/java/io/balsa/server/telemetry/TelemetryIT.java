@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
 import com.sun.net.httpserver.HttpServer;
 
 import io.balsa.raft.testkit.network.FreePorts;
@@ -14,6 +15,11 @@ import io.balsa.server.TestHttpClient;
 import io.balsa.testkit.TestCluster;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.protobuf.ProtoUtils;
+import io.grpc.stub.ServerCalls;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -111,6 +117,44 @@ class TelemetryIT {
                     .contains("responded", "service.instance.id");
         } finally {
             collector.stop(0);
+        }
+    }
+
+    @Test
+    void sendsSpansOverGrpcToAUrlWithoutAPath() throws Exception {
+        var bodies = new ConcurrentLinkedQueue<String>();
+        var service = "opentelemetry.proto.collector.trace.v1.TraceService";
+        var unknown = ProtoUtils.marshaller(Empty.getDefaultInstance());
+        var export =
+                MethodDescriptor.newBuilder(unknown, unknown)
+                        .setType(MethodDescriptor.MethodType.UNARY)
+                        .setFullMethodName(service + "/Export")
+                        .build();
+        ServerCalls.UnaryMethod<Empty, Empty> receive =
+                (request, response) -> {
+                    bodies.add(request.toByteString().toString(ISO_8859_1));
+                    response.onNext(Empty.getDefaultInstance());
+                    response.onCompleted();
+                };
+        var collector =
+                NettyServerBuilder.forAddress(
+                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                        .addService(
+                                ServerServiceDefinition.builder(service)
+                                        .addMethod(export, ServerCalls.asyncUnaryCall(receive))
+                                        .build())
+                        .build()
+                        .start();
+        try {
+            var server =
+                    members.alone(
+                            Map.of("tracing.endpoint", "http://127.0.0.1:" + collector.getPort()));
+            http.send(server, "POST", "/kv/color", "blue");
+            server.close();
+
+            TestCluster.await(() -> String.join("", bodies).contains("responded"));
+        } finally {
+            collector.shutdownNow();
         }
     }
 

@@ -15,6 +15,7 @@ import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
+import io.opentelemetry.exporter.otlp.trace.OtlpGrpcSpanExporter;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
@@ -31,6 +32,7 @@ import org.slf4j.LoggerFactory;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpTimeoutException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -80,13 +82,20 @@ public final class Tracing implements AutoCloseable {
                                         member.toString())));
     }
 
-    /// Sends spans to a collector, in batches.
+    /// Sends spans to a collector, in batches: over gRPC if `endpoint` has no path, otherwise HTTP.
     public static Tracing open(MemberId member, Options options, URI endpoint) {
-        var exporter =
-                OtlpHttpSpanExporter.builder()
-                        .setEndpoint(endpoint.toString())
-                        .setTimeout(EXPORT_SECONDS_MAX, TimeUnit.SECONDS)
-                        .build();
+        var timeout = Duration.ofSeconds(EXPORT_SECONDS_MAX);
+        var url = endpoint.toString();
+        SpanExporter exporter =
+                endpoint.getPath().isEmpty()
+                        ? OtlpGrpcSpanExporter.builder()
+                                .setEndpoint(url)
+                                .setTimeout(timeout)
+                                .build()
+                        : OtlpHttpSpanExporter.builder()
+                                .setEndpoint(url)
+                                .setTimeout(timeout)
+                                .build();
         var batches =
                 BatchSpanProcessor.builder(new SpanSender(endpoint, exporter))
                         .setMaxQueueSize(QUEUED_SPANS_MAX)
@@ -133,7 +142,7 @@ public final class Tracing implements AutoCloseable {
         /// OpenTelemetry logs a stack trace for each failure. The reference is kept because a
         /// garbage-collected logger loses its level.
         private static final java.util.logging.Logger OPENTELEMETRY =
-                java.util.logging.Logger.getLogger("io.opentelemetry.exporter.internal.http");
+                java.util.logging.Logger.getLogger("io.opentelemetry.exporter");
 
         private static final String NONE = "";
 
