@@ -269,6 +269,14 @@ public record ServerConfig(
                         nanos(Settings.KEEPALIVE_INTERVAL), nanos(Settings.KEEPALIVE_TIMEOUT)));
     }
 
+    private Retention retention() {
+        var nanos = nanos(Settings.HISTORY_TIME);
+        var revisions = get(Settings.HISTORY_REVISIONS);
+        return get(Settings.AS_ETCD)
+                ? Retention.asInEtcd(nanos, revisions)
+                : Retention.of(nanos, revisions);
+    }
+
     /// What the member's services are told.
     public MemberSettings member() {
         var indexBytes = get(Settings.INDEX_BYTES_MAX);
@@ -281,7 +289,7 @@ public record ServerConfig(
                         get(Settings.TXN_OPERATIONS_MAX),
                         new WorkLimits(get(Settings.TXN_KEYS_MAX))),
                 new WatchLimits(get(Settings.WATCHES_MAX), nanos(Settings.WATCH_PROGRESS_INTERVAL)),
-                new Retention(nanos(Settings.HISTORY_TIME), get(Settings.HISTORY_REVISIONS)),
+                retention(),
                 new Quota(
                         get(Settings.STORE_BYTES_MAX),
                         indexBytes > 0 ? indexBytes : heapBytes(HeapPart.STATE)),

@@ -1,11 +1,11 @@
 package io.balsa.server.service.compaction;
 
+import static java.util.concurrent.TimeUnit.HOURS;
+
 import java.util.function.LongUnaryOperator;
 
 /// Chooses the revision to compact the history at, by the configured retention alone.
 public final class CompactionPolicy {
-    private static final int COMPACTIONS_PER_RETENTION = 10;
-
     private final long revisionPeriodNanos;
     private final LongUnaryOperator lastOlderThan;
     private long revisionsDueAt;
@@ -15,7 +15,18 @@ public final class CompactionPolicy {
     ///
     /// @param nanos the minimum time that revisions are kept
     /// @param revisions the minimum number of revisions that are kept
-    public record Retention(long nanos, long revisions) {}
+    /// @param periodNanos how often `nanos` is enforced
+    public record Retention(long nanos, long revisions, long periodNanos) {
+        /// A retention whose history is at most a tenth older than `nanos`.
+        public static Retention of(long nanos, long revisions) {
+            return new Retention(nanos, revisions, nanos / 10);
+        }
+
+        /// etcd compacts once per retention, and at least once per hour.
+        public static Retention asInEtcd(long nanos, long revisions) {
+            return new Retention(nanos, revisions, Math.min(nanos, HOURS.toNanos(1)));
+        }
+    }
 
     /// The extent of the history.
     ///
@@ -35,7 +46,7 @@ public final class CompactionPolicy {
     /// The revision to compact at. The store may already be compacted that far.
     long target(Retention retention, KeyStats keyStats, long now) {
         var target = 0L;
-        if (now - checkedAgeAt >= retention.nanos() / COMPACTIONS_PER_RETENTION) {
+        if (now - checkedAgeAt >= retention.periodNanos()) {
             checkedAgeAt = now;
             target = lastOlderThan.applyAsLong(retention.nanos());
         }

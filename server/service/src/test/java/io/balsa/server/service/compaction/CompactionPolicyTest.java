@@ -17,7 +17,7 @@ class CompactionPolicyTest {
     @Test
     void compactsToTheConfiguredRevisionsOncePerPeriod() {
         var policy = new CompactionPolicy(PERIOD, _ -> 0, 0);
-        var retention = new Retention(EVER, 100);
+        var retention = Retention.of(EVER, 100);
 
         assertThat(policy.target(retention, new KeyStats(400, -1), PERIOD - 1)).isZero();
         assertThat(policy.target(retention, new KeyStats(500, -1), PERIOD)).isEqualTo(400);
@@ -33,8 +33,7 @@ class CompactionPolicyTest {
         var targets = new ArrayList<Long>();
         while (now.incrementAndGet() <= 130) {
             targets.add(
-                    policy.target(
-                            new Retention(100, EVER), new KeyStats(now.get(), -1), now.get()));
+                    policy.target(Retention.of(100, EVER), new KeyStats(now.get(), -1), now.get()));
         }
 
         assertThat(targets).filteredOn(target -> target > 0).containsExactly(10L, 20L, 30L);
