@@ -7,6 +7,7 @@ import io.balsa.raft.log.disk.GrowingFile;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.transport.Identity;
+import io.balsa.server.service.membership.PeerUrls;
 import io.balsa.wire.v1.JoinResponse;
 
 import java.io.IOException;
@@ -14,6 +15,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.zip.CRC32C;
 
 /// What a member remembers outside its log, so that it can tell when the log is not what it was.
@@ -21,6 +25,7 @@ import java.util.zip.CRC32C;
 ///     committed        the latest entry that it had stored and knew to be committed
 ///     milestones       committed entries at which recent terms began and ended
 ///     predecessor-ID   its cluster was forced or restored from the one with this id
+///     peer-urls        a line for each other member: its address, and its peer URLs
 ///     FORCED           its last start had `cluster.force_new`
 ///     superseded.txt   why it must not serve again
 ///     dropped-N.txt    committed entries from N on, which a leader has overwritten
@@ -34,6 +39,7 @@ public final class RecoveryFiles {
     private static final String MILESTONES = "milestones";
     private static final String COMMITTED = "committed";
     private static final String PREDECESSOR = "predecessor-";
+    private static final String PEER_URLS = "peer-urls";
     private static final String FORCED = "FORCED";
     private static final String SUPERSEDED = "superseded.txt";
     private static final String DROPPED = "dropped-";
@@ -46,12 +52,45 @@ public final class RecoveryFiles {
     private final Disk disk;
     private volatile EntryId committed = EntryId.NONE;
     private volatile List<JoinResponse.Entry> milestones;
+    private volatile Map<String, List<String>> peerUrls;
+    private boolean hasUnwrittenUrls;
 
     /// Reads the files. Changes nothing.
     public RecoveryFiles(Disk disk) throws IOException {
         this.disk = disk;
         entries(COMMITTED).forEach(entry -> committed = Survey.id(entry));
         milestones = entries(MILESTONES);
+        peerUrls = readPeerUrls();
+    }
+
+    private Map<String, List<String>> readPeerUrls() throws IOException {
+        var all = new TreeMap<String, List<String>>();
+        for (var line : UTF_8.decode(read(PEER_URLS)).toString().lines().toList()) {
+            try {
+                var words = List.of(line.split(" ", -1));
+                all.put(words.getFirst(), new PeerUrls(words.subList(1, words.size())).urls());
+            } catch (IllegalArgumentException _) {
+                // A damaged line is written again once the member has applied its log.
+            }
+        }
+        return all;
+    }
+
+    /// The peer URLs of the other members, by their addresses.
+    Map<String, List<String>> peerUrls() {
+        return peerUrls;
+    }
+
+    synchronized void setPeerUrls(SortedMap<String, List<String>> all) throws IOException {
+        hasUnwrittenUrls |= !all.equals(peerUrls);
+        peerUrls = all;
+        if (hasUnwrittenUrls) {
+            var text = new StringBuilder();
+            all.forEach(
+                    (address, urls) -> text.append(address + " " + String.join(" ", urls) + "\n"));
+            write(PEER_URLS, UTF_8.encode(text.toString()));
+            hasUnwrittenUrls = false;
+        }
     }
 
     private List<JoinResponse.Entry> entries(String name) throws IOException {

@@ -56,6 +56,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -200,8 +201,7 @@ public final class Supervisor {
         if (running == null) {
             return current != null && current.owner == null ? listed : List.of();
         }
-        var stored = running.peerUrlsAt(address.toString());
-        return stored == null ? List.of() : stored.isEmpty() ? listed : stored;
+        return running.files.peerUrls().getOrDefault(address.toString(), listed);
     }
 
     /// Serves a request on the peer port. Never fails: errors are a part of the response.
@@ -513,6 +513,7 @@ public final class Supervisor {
         private void tick(Started running) {
             if (equals(attempt)) {
                 running.log.record();
+                running.recordPeerUrls();
                 clock.schedule(() -> tick(running), TICK_NANOS);
             }
         }
@@ -669,16 +670,26 @@ public final class Supervisor {
             RecoveryFiles files,
             List<Long> predecessors,
             long recalledIndex) {
-        /// Null while its store may be older than it was before the start.
-        @Nullable List<String> peerUrlsAt(String address) {
+        /// Records the others' peer URLs, which a restart needs before it can apply its log.
+        void recordPeerUrls() {
             var state = member.node().state();
-            if (state.log().appliedIndex() < Math.min(recalledIndex, state.log().last().index())) {
-                return null;
+            if (state.log().appliedIndex() < recalledIndex) {
+                return; // The store is older than the record.
             }
-            return state.membership().addresses().entrySet().stream()
-                    .filter(each -> each.getValue().equals(address))
-                    .flatMap(each -> member.attributesOf(each.getKey()).peerUrls().stream())
-                    .toList();
+            var all = new TreeMap<String, List<String>>();
+            state.membership()
+                    .addresses()
+                    .forEach((id, address) -> {
+                        var urls = member.attributesOf(id).peerUrls();
+                        if (!urls.isEmpty() && !id.equals(identity.member())) {
+                            all.put(address, urls);
+                        }
+                    });
+            try {
+                files.setPeerUrls(all);
+            } catch (IOException failure) {
+                LOG.debug("cannot record the peer URLs yet", failure);
+            }
         }
 
         /// @param caller the id of a member that wants to know whether it was removed
