@@ -35,7 +35,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntConsumer;
+import java.util.function.LongPredicate;
 
 /// Which members get through at each level of verification.
 class PeerVerificationIT {
@@ -98,6 +102,70 @@ class PeerVerificationIT {
         assertThat(mailbox.hasMessage(message)).isEqualTo(isAdmitted);
     }
 
+    @Test
+    void admitsPlaintextOnlyWhileAMemberIsListedWithIt() throws Exception {
+        var own = selfSigned("two", "127.0.0.1");
+        var credentials = Credentials.loadOnce(new TlsFiles(own, own.certificate()));
+        var timing = TcpNetwork.timing(250, 8);
+        var isListed = new AtomicBoolean();
+        var secure =
+                new TransportOptions(
+                        TcpNetwork.LIMITS,
+                        timing,
+                        credentials,
+                        null,
+                        0,
+                        address ->
+                                isListed.get()
+                                        ? List.of(new PeerListener(address, false, false))
+                                        : List.of());
+        var ofOne = new Mailbox();
+        var ofTwo = new Mailbox();
+
+        try (var one = open(ONE, new TransportOptions(TcpNetwork.LIMITS, timing, null), Map.of());
+                var two =
+                        open(TWO, secure, Map.of(ONE, new PeerAddress("127.0.0.1", one.port())))) {
+            one.updateAddresses(Map.of(TWO, new PeerAddress("127.0.0.1", two.port())));
+            var toTwo = one.join(GroupId.FIRST, ofOne);
+            var toOne = two.join(GroupId.FIRST, ofTwo);
+            LongPredicate crosses =
+                    number -> {
+                        var message = ExampleMessages.appended(number);
+                        toTwo.send(TWO, message);
+                        toOne.send(ONE, message);
+                        return ofOne.hasMessage(message) && ofTwo.hasMessage(message);
+                    };
+            IntConsumer expectRejections =
+                    number -> {
+                        var before = two.statistics().connections().connectionsRejected();
+                        // Three connections, one for each kind of traffic, twice.
+                        until(
+                                "plaintext is rejected",
+                                () ->
+                                        two.statistics().connections().connectionsRejected()
+                                                > before + 6);
+                        var again = two.statistics().connections().connectionsRejected();
+                        until(
+                                "it still is",
+                                () ->
+                                        crosses.test(number)
+                                                || two.statistics()
+                                                                .connections()
+                                                                .connectionsRejected()
+                                                        > again + 6);
+                        assertThat(ofOne.hasMessage(ExampleMessages.appended(number))).isFalse();
+                        assertThat(ofTwo.hasMessage(ExampleMessages.appended(number))).isFalse();
+                    };
+            expectRejections.accept(1);
+
+            isListed.set(true);
+            until("both receive", () -> crosses.test(2));
+
+            isListed.set(false);
+            expectRejections.accept(3);
+        }
+    }
+
     private CertificateAndKey selfSigned(String name, String host) throws Exception {
         var builder =
                 new CertificateBuilder().subject("CN=" + name).setIsCertificateAuthority(true);
@@ -113,12 +181,21 @@ class PeerVerificationIT {
 
     private static SocketTransport open(
             MemberId member, TlsFiles files, Map<MemberId, PeerAddress> others) throws Exception {
+        var credentials = Credentials.loadOnce(files);
+        return open(
+                member,
+                new TransportOptions(TcpNetwork.LIMITS, TcpNetwork.timing(250, 8), credentials),
+                others);
+    }
+
+    private static SocketTransport open(
+            MemberId member, TransportOptions options, Map<MemberId, PeerAddress> others)
+            throws Exception {
         return SocketTransport.open(
                 new TcpProtocol(),
                 new Identity(TcpNetwork.CLUSTER, member),
                 PeerAddress.parse("127.0.0.1:0"),
                 others,
-                new TransportOptions(
-                        TcpNetwork.LIMITS, TcpNetwork.timing(250, 8), Credentials.loadOnce(files)));
+                options);
     }
 }
