@@ -51,7 +51,8 @@ shedlock        | | tests integrations/adapters ShedLockKitIT
 etcdctl         | etcd etcdctl | each tests/compatibility/etcdctl/{commands,members,migrate,recovery,snapshot}.sh
 etcdctl-compare | etcd etcdctl | each compare tests/compatibility/etcdctl/{auth,lock,watch}.sh
 flags           | etcd | tests/compatibility/flags/run.sh
-configurations  | etcdctl ip openssl | tests/compatibility/configurations/run.sh
+configurations  | etcdctl etcdutl ip openssl | tests/compatibility/configurations/run.sh
+deployments     | etcd37 etcdctl openssl python | tests/compatibility/deployments/run.sh && ETCD=$ETCD37_HOME/etcd tests/compatibility/deployments/run.sh
 listeners       | etcdctl openssl python | tests/compatibility/listeners/run.sh
 tls             | etcdctl openssl | tests/compatibility/tls/run.sh
 metrics         | etcd37 etcdctl python | ETCD=$ETCD37_HOME/etcd tests/compatibility/metrics/run.sh
