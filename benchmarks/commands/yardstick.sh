@@ -9,10 +9,18 @@
 #   failover   kill -9 of the leader with that data: the gap in writes, and the time until the member serves again
 #   restart    a rolling restart under 500 puts/s: the p99 latency before and during it, and failed puts
 #   big        puts of 100 KiB
+#
+# Only if it is named, because it takes 50 minutes and 30 GB of disk:
+#
+#   replay     what a Kubernetes cluster does to its store, with mutual TLS. It compacts three times, an API server
+#              restarts and lists everything, and the leader is killed
 
 option loads cold,light,small,k8s,failover,restart,big 'loads to run'
 option rounds 5 'rounds of each load'
 option runs 1 'repetitions of everything; --record keeps the median and the range'
+option nodes 5000 'size of the replayed Kubernetes cluster'
+option minutes 20 'length of the replay'
+option plot '' "SVG file for the replay's latency over time"
 etcd_option
 
 main() {
@@ -20,16 +28,17 @@ main() {
   local -a loads
   mapfile -t loads < <(items loads)
   for load in "${loads[@]}"; do
-    [[ $load =~ ^(cold|light|small|k8s|failover|restart|big)$ ]] || usage_error "unknown load '$load'"
+    [[ $load =~ ^(cold|light|small|k8s|failover|restart|big|replay)$ ]] || usage_error "unknown load '$load'"
   done
-  require go
+  require go openssl
   build_balsa
   build_etcd
   (cd "$here/yardstick" && go build -o "$scratch/yardstick" .)
   machine
   printf '\n%-60s %10s %10s\n' '' Balsa "$(etcd_version)"
   for _ in $(seq "${opt[runs]}"); do
-    TMPDIR=$data "$scratch/yardstick" -rounds "${opt[rounds]}" -a "$balsa etcd" -b "$etcd" "${loads[@]}"
+    TMPDIR=$data "$scratch/yardstick" -rounds "${opt[rounds]}" -nodes "${opt[nodes]}" -replay "${opt[minutes]}m" \
+      -plot "${opt[plot]}" -a "$balsa etcd" -b "$etcd" "${loads[@]}"
   done
 }
 

@@ -17,13 +17,28 @@ import (
 type cluster struct {
 	command, dir string
 	port         int
+	tls          mutualTLS
 	members      []*exec.Cmd
 	clients      []*clientv3.Client
 	started      time.Duration
 }
 
 func (c *cluster) url(i, offset int) string {
-	return fmt.Sprintf("http://127.0.0.1:%d", c.port+10*i+offset)
+	scheme := "http"
+	if c.tls.client != nil {
+		scheme = "https"
+	}
+	return fmt.Sprintf("%s://127.0.0.1:%d", scheme, c.port+10*i+offset)
+}
+
+func (c *cluster) client(endpoints ...string) *clientv3.Client {
+	client, err := clientv3.New(clientv3.Config{Endpoints: endpoints, TLS: c.tls.client, Logger: zap.NewNop()})
+	must(err)
+	return client
+}
+
+func (c *cluster) clientOfAll() *clientv3.Client {
+	return c.client(c.url(0, 0), c.url(1, 0), c.url(2, 0))
 }
 
 func (c *cluster) launch(i int) {
@@ -36,7 +51,7 @@ func (c *cluster) launch(i int) {
 		"--initial-advertise-peer-urls", c.url(i, 1), "--initial-cluster", strings.Join(all, ","))
 	log, err := os.OpenFile(fmt.Sprint(c.dir, "/", i, ".log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	must(err)
-	m := exec.Command(words[0], words[1:]...)
+	m := exec.Command(words[0], append(words[1:], c.tls.flags...)...)
 	m.Stdout, m.Stderr, m.SysProcAttr = log, log, &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	must(m.Start())
 	c.members[i] = m
@@ -45,10 +60,12 @@ func (c *cluster) launch(i int) {
 // connect reconnects to member i until it serves a linearizable read, so that gRPC's backoff is not measured.
 func (c *cluster) connect(i int) {
 	for end := time.Now().Add(3 * time.Minute); time.Now().Before(end); time.Sleep(50 * time.Millisecond) {
-		client, err := clientv3.New(clientv3.Config{Endpoints: []string{c.url(i, 0)}, Logger: zap.NewNop()})
-		must(err)
-		ctx, cancel := context.WithTimeout(bg, 300*time.Millisecond)
-		_, err = client.Get(ctx, "x")
+		client, timeout := c.client(c.url(i, 0)), 300*time.Millisecond
+		if c.tls.client != nil {
+			timeout = 3 * time.Second
+		}
+		ctx, cancel := context.WithTimeout(bg, timeout)
+		_, err := client.Get(ctx, "x")
 		cancel()
 		if err == nil {
 			c.clients[i] = client
@@ -60,9 +77,13 @@ func (c *cluster) connect(i int) {
 }
 
 func start(command string, port, size int) *cluster {
+	return startSecure(command, port, size, mutualTLS{})
+}
+
+func startSecure(command string, port, size int, tls mutualTLS) *cluster {
 	dir, err := os.MkdirTemp("", "yardstick")
 	must(err)
-	c, begin := &cluster{command: command, dir: dir, port: port}, time.Now()
+	c, begin := &cluster{command: command, dir: dir, port: port, tls: tls}, time.Now()
 	c.members, c.clients = make([]*exec.Cmd, size), make([]*clientv3.Client, size)
 	for i := range size {
 		c.launch(i)
@@ -85,7 +106,10 @@ func (c *cluster) stop() {
 
 func (c *cluster) cpuSeconds() (sum float64) {
 	for _, m := range c.members {
-		text, _ := os.ReadFile(fmt.Sprint("/proc/", m.Process.Pid, "/stat"))
+		text, err := os.ReadFile(fmt.Sprint("/proc/", m.Process.Pid, "/stat"))
+		if err != nil {
+			continue // It was killed.
+		}
 		fields := strings.Fields(string(text[strings.LastIndexByte(string(text), ')'):]))
 		for _, f := range fields[12:14] {
 			ticks, _ := strconv.ParseFloat(f, 64)
@@ -97,33 +121,45 @@ func (c *cluster) cpuSeconds() (sum float64) {
 
 // memory is the mean over the members of one line of /proc/PID/status, in MiB.
 func (c *cluster) memory(line string) (mean float64) {
-	for _, m := range c.members {
-		text, _ := os.ReadFile(fmt.Sprint("/proc/", m.Process.Pid, "/status"))
-		_, rest, _ := strings.Cut(string(text), line+":")
-		kib, _ := strconv.ParseFloat(strings.Fields(rest + " 0")[0], 64)
-		mean += kib / 1024 / float64(len(c.members))
+	for i := range c.members {
+		mean += c.memberMemory(i, line) / float64(len(c.members))
 	}
 	return mean
 }
 
-// failover kills the leader, and returns the seconds until a put succeeds, and until the member is back.
-func (c *cluster) failover() (gap, back float64) {
-	for i := range 3 {
-		if s, err := c.clients[i].Status(bg, c.url(i, 0)); err == nil && s.Leader == s.Header.MemberId {
-			c.kill(i)
-			begin := time.Now()
-			for err = os.ErrClosed; err != nil && time.Since(begin) < time.Minute; {
-				ctx, cancel := context.WithTimeout(bg, 100*time.Millisecond)
-				_, err = c.clients[(i+1)%3].Put(ctx, "failover", "x")
-				cancel()
+func (c *cluster) memberMemory(i int, line string) float64 {
+	text, _ := os.ReadFile(fmt.Sprint("/proc/", c.members[i].Process.Pid, "/status"))
+	_, rest, _ := strings.Cut(string(text), line+":")
+	kib, _ := strconv.ParseFloat(strings.Fields(rest + " 0")[0], 64)
+	return kib / 1024
+}
+
+func (c *cluster) leader() int {
+	for range 100 {
+		for i, client := range c.clients {
+			if s, err := client.Status(bg, c.url(i, 0)); err == nil && s.Leader == s.Header.MemberId {
+				return i
 			}
-			gap, begin = time.Since(begin).Seconds(), time.Now()
-			c.launch(i)
-			c.connect(i)
-			back = time.Since(begin).Seconds()
-			time.Sleep(3 * time.Second)
-			return gap, back
 		}
+		time.Sleep(100 * time.Millisecond)
 	}
 	panic("no leader")
+}
+
+// failover kills the leader, and returns the seconds until a put succeeds, and until the member is back.
+func (c *cluster) failover() (gap, back float64) {
+	i := c.leader()
+	c.kill(i)
+	begin := time.Now()
+	for err := os.ErrClosed; err != nil && time.Since(begin) < time.Minute; {
+		ctx, cancel := context.WithTimeout(bg, 100*time.Millisecond)
+		_, err = c.clients[(i+1)%3].Put(ctx, "failover", "x")
+		cancel()
+	}
+	gap, begin = time.Since(begin).Seconds(), time.Now()
+	c.launch(i)
+	c.connect(i)
+	back = time.Since(begin).Seconds()
+	time.Sleep(3 * time.Second)
+	return gap, back
 }

@@ -6,9 +6,6 @@ import (
 	"sync"
 	"syscall"
 	"time"
-
-	clientv3 "go.etcd.io/etcd/client/v3"
-	"go.uber.org/zap"
 )
 
 type latencies struct{ p99, longest, errors float64 }
@@ -16,9 +13,7 @@ type latencies struct{ p99, longest, errors float64 }
 // paced starts operations at a fixed rate while `during` runs, through one client that knows all members. They do not
 // wait for each other, so a stall counts for every request that it delays.
 func (c *cluster) paced(perSecond int, op operation, during func()) latencies {
-	endpoints := []string{c.url(0, 0), c.url(1, 0), c.url(2, 0)}
-	client, err := clientv3.New(clientv3.Config{Endpoints: endpoints, Logger: zap.NewNop()})
-	must(err)
+	client := c.clientOfAll()
 	defer client.Close()
 	must(op(client, 0, 1))
 
