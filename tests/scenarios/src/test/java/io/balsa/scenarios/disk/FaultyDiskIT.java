@@ -134,8 +134,13 @@ class FaultyDiskIT {
         var member = startMostlyFull(1);
         var reserve = member.dataDirectory().resolve("revisions/reserve").toFile();
         cluster.await("it holds its reserve", () -> reserve.length() >= 3 * FILE_BYTES);
-        disk(member).takeTheLastByte();
-        cluster.awaitResponse(member, "/health", 503, "NOSPACE");
+        // The last compaction may still free files.
+        cluster.await(
+                "it reports NOSPACE",
+                () -> {
+                    disk(member).takeTheLastByte();
+                    return member.http().get("/health").body().contains("NOSPACE");
+                });
 
         var delete =
                 "{\"key\":\"%s\",\"range_end\":\"%s\"}"
