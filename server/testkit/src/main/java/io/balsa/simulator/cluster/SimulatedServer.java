@@ -66,6 +66,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -425,6 +426,11 @@ public final class SimulatedServer implements FaultTarget {
     /// Why its process has not started the member yet; empty if it is not waiting.
     public String reasonForWaiting() {
         return life == null ? "" : life.supervisor.reasonForWaiting();
+    }
+
+    /// See [Supervisor#peerUrlsAt].
+    public List<String> peerUrlsAt(String address, List<String> listed) {
+        return requireNonNull(life).supervisor.peerUrlsAt(Address.parse(address), listed);
     }
 
     private Member run(SimulatedProcess process, MemberStores stores, KvStore replica) {

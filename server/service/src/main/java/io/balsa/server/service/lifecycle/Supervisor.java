@@ -201,7 +201,11 @@ public final class Supervisor {
         if (running == null) {
             return current != null && current.owner == null ? listed : List.of();
         }
-        return running.files.peerUrls().getOrDefault(address.toString(), listed);
+        // Anyone may listen at a former address that the configuration still lists.
+        var membership = running.member.node().state().membership();
+        return membership.isEmpty() || membership.addresses().containsValue(address.toString())
+                ? running.files.peerUrls().getOrDefault(address.toString(), listed)
+                : List.of();
     }
 
     /// Serves a request on the peer port. Never fails: errors are a part of the response.

@@ -115,6 +115,26 @@ class EtcdClusterTest {
         assertThat(updated.getMembers(3).getPeerURLsList()).containsExactly("http://10.0.0.9:1");
     }
 
+    /// Anyone could listen at a former address, and would be admitted without a certificate.
+    @Test
+    void forgetsAPlaintextUrlOfTheConfigurationOnceItIsUpdated() {
+        var servers = members.three();
+        var member = follower(servers);
+        var listed = List.of("http://10.0.0.9:1");
+        cluster(member).memberAdd(MemberAddRequest.newBuilder().addAllPeerURLs(listed).build());
+
+        for (var port = 1; port <= 2; port++) {
+            var secure = "https://10.0.0.9:" + port;
+            cluster(member).memberUpdate(update(4, secure));
+            members.advance(Duration.ofSeconds(1));
+            members.restart(member);
+
+            assertThat(member.peerUrlsAt("10.0.0.9:" + port, listed)).containsExactly(secure);
+            assertThat(member.peerUrlsAt("10.0.0.9:1", listed)).doesNotContainAnyElementsOf(listed);
+            members.awaitLeader(member);
+        }
+    }
+
     @Test
     void forgetsTheNameOfARemovedMember() {
         var servers = members.three();
