@@ -188,7 +188,7 @@ public final class ClientApis implements AutoCloseable {
                         () -> urls.hosts(members.get()),
                         path ->
                                 Endpoints.isProbe("GET " + path)
-                                        || path.matches("/version|/metrics"));
+                                        || path.matches("/version|/metrics|/v2/.*"));
         return new RequestIds(tracing == null ? hosts : tracing.traced(hosts));
     }
 
