@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Starts `balsa etcd` with configurations that people publish for etcd, and writes to each with etcdctl.
+# Starts `balsa etcd` with configurations that people publish for etcd. Under traffic, it restarts one member after the
+# other, and replaces one. Then it restores a snapshot. PublishedRetentionsTest has their compaction periods.
 #
 #   tests/compatibility/configurations/run.sh [NAME ...]    all by default
 #
@@ -8,7 +9,8 @@
 # that contains {n} is started three times. 127.0.0.N stands for a member's loopback address, 127.0.1.N for its machine's.
 #
 # The configurations keep etcd's ports, so the script runs in a network namespace of its own if it can. Needs Linux,
-# etcdctl and openssl. ETCD names a real etcd to start instead, which checks the configurations themselves.
+# etcdctl, etcdutl and openssl.
+# ETCD names a real etcd to start instead, which checks the configurations themselves.
 set -uo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 
@@ -37,63 +39,256 @@ fill() {
   sed -e '/^#/d' -e "s|{dir}|$2|g" -e "s|{pki}|$pki|g" -e "s|{n}|$3|g" "$1"
 }
 
-# start_member NAME N
-start_member() {
-  local directory=$work_dir/$1-$2 variables arguments
-  mkdir "$directory"
-  [ ! -e "$here/$1.yml" ] || fill "$here/$1.yml" "$directory" "$2" >"$directory/etcd.yml"
-  mapfile -t variables < <(fill "$here/$1.conf" "$directory" "$2" | grep -v '^-')
-  mapfile -t arguments < <(fill "$here/$1.conf" "$directory" "$2" | grep '^-' | tr ' ' '\n')
-  (cd "$directory" && exec env "${variables[@]}" "${server[@]}" "${arguments[@]}") >"$directory.txt" 2>&1 &
-  pids[$2]=$!
+directory() {
+  echo "$work_dir/$name-$1"
 }
 
-# Retries a put until it succeeds, a member exits, or the deadline passes: put NAME
-put() {
-  local options=(--endpoints http://127.0.0.1:2379) until=$((SECONDS + deadline_seconds)) id
-  if grep -qsiE 'listen.client.urls[=: ]+https' "$here/$1".{conf,yml}; then
-    options=(--endpoints https://127.0.0.1:2379 --cert "$pki/member.crt" --key "$pki/member.key")
-    if grep -q AUTO_TLS=true "$here/$1.conf"; then
-      options+=(--insecure-skip-tls-verify)
-    else
-      options+=(--cacert "$pki/ca.crt")
-    fi
+# Writes a member's configuration, with one variable or word per line: configure N
+configure() {
+  local directory
+  directory=$(directory "$1")
+  mkdir "$directory"
+  [ ! -e "$here/$name.yml" ] || fill "$here/$name.yml" "$directory" "$1" >"$directory/etcd.yml"
+  fill "$here/$name.conf" "$directory" "$1" | grep -v '^-' >"$directory/variables"
+  fill "$here/$name.conf" "$directory" "$1" | grep '^-' | tr ' ' '\n' >"$directory/arguments"
+}
+
+# Changes a flag, wherever the configuration has it: change N FLAG VALUE
+change() (
+  cd "$(directory "$1")" || exit
+  variable=ETCD_$(tr 'a-z-' 'A-Z_' <<<"$2")
+  sed -i "/^$variable=/d" variables
+  sed -i -e "/^--$2=/d" -e "/^--$2\$/,+1d" arguments
+  if [ -e etcd.yml ]; then sed -i -e "/^$2:/d" -e "1i $2: $3" etcd.yml; else echo "$variable=$3" >>variables; fi
+)
+
+start_member() {
+  local directory variables arguments
+  directory=$(directory "$1")
+  mapfile -t variables <"$directory/variables"
+  mapfile -t arguments <"$directory/arguments"
+  (cd "$directory" && exec env "${variables[@]}" "${server[@]}" "${arguments[@]}") >>"$work_dir/member-$1.log" 2>&1 &
+  pids[$1]=$!
+}
+
+stop_member() {
+  kill "${pids[$1]}" 2>/dev/null
+  wait "${pids[$1]}"
+  unset "pids[$1]"
+}
+
+data_directory() {
+  find "$(directory "$1")" -name member -type d -printf '%h'
+}
+
+# --- etcdctl
+
+# Sets `endpoints` and `tls`.
+find_endpoints() {
+  local scheme=http n
+  endpoints=() tls=()
+  if grep -qsiE 'listen.client.urls[=: ]+https' "$here/$name".{conf,yml}; then
+    scheme=https tls=(--cert "$pki/member.crt" --key "$pki/member.key" --cacert "$pki/ca.crt")
+    ! grep -q AUTO_TLS=true "$here/$name.conf" || tls+=(--insecure-skip-tls-verify)
   fi
-  until etcdctl "${options[@]}" put key value >"$work_dir/etcdctl.txt" 2>&1; do
-    for id in "${!pids[@]}"; do
-      is_running "$id" || return
-    done
-    [ "$SECONDS" -lt "$until" ] || return
-    sleep "$poll_seconds"
+  for n in "${numbers[@]}"; do endpoints[n]=$scheme://127.0.0.$n:2379; done
+  all=$(IFS=, && echo "${endpoints[*]}")
+}
+
+# ctl ENDPOINTS ARGUMENT...
+ctl() {
+  local options=()
+  [[ $1 != https:* ]] || options=("${tls[@]}")
+  etcdctl --endpoints "$1" "${options[@]}" "${@:2}" 2>>"$work_dir/etcdctl.txt"
+}
+
+quietly() {
+  "$@" >/dev/null
+}
+
+await_member() {
+  await "member $1 serves" quietly ctl "${endpoints[$1]:-$spare}" put probe "$1"
+}
+
+# Prints a column of the member list, for the members whose line matches: listed ENDPOINTS PATTERN AWK
+listed() {
+  ctl "$1" member list | awk -F ', ' "/$2/ { print $3 }"
+}
+
+# --- traffic
+
+# What these programs do: guarded writes with a lease, lists, and a watch that their client resumes.
+start_traffic() {
+  local lease
+  lease=$(ctl "$all" lease grant 3600 | cut -d ' ' -f 2)
+  : >"$work_dir/acknowledged"
+  # shellcheck disable=SC2046
+  etcdctl --endpoints "$all" $([[ $all != https:* ]] || echo "${tls[@]}") watch --prefix --rev 1 key/ >"$work_dir/events" 2>&1 &
+  pids[watcher]=$!
+  for ((n = 10000; ; n++)); do
+    printf 'mod("key/%s") = "0"\n\nput key/%s v --lease %s\n\n\n' $n $n "$lease" | ctl "$all" txn | grep -q SUCCESS &&
+      echo "key/$n" >>"$work_dir/acknowledged"
+    quietly ctl "$all" get --prefix --limit 10 key/
+    sleep 0.2
+  done &
+  pids[writer]=$!
+}
+
+has_written() {
+  [ "$(wc -l <"$work_dir/acknowledged")" -gt "$1" ]
+}
+
+await_traffic() {
+  await 'the traffic goes on' has_written $(($(wc -l <"$work_dir/acknowledged") + 1))
+}
+
+stored_keys() {
+  ctl "$all" get --prefix --keys-only key/ | grep .
+}
+
+has_every_write() {
+  ! grep -qvxFf <(stored_keys; echo none) "$work_dir/acknowledged"
+}
+
+has_seen_every_write_once() {
+  cmp -s <(stored_keys) <(grep '^key/' "$work_dir/events")
+}
+
+stop_traffic() {
+  stop_member "$writer"
+  await 'every acknowledged write is there' has_every_write
+  await 'the watch has seen every write once' has_seen_every_write_once
+  stop_member "$watcher"
+}
+
+# --- procedures
+
+restart_each() {
+  local n
+  for n in "${numbers[@]}"; do
+    stop_member "$n"
+    start_member "$n"
+    await_member "$n"
+    await_traffic
   done
 }
 
-# check NAME
+# add N NAME PEER_URL ENDPOINTS
+add() {
+  await "member $1 is added" add_through "$4" "$2" "$3"
+  change "$1" initial-cluster "$(sed -n 's/^ETCD_INITIAL_CLUSTER="\(.*\)"/\1/p' "$work_dir/added")"
+  change "$1" initial-cluster-state existing
+  start_member "$1"
+  await_member "$1"
+  await "member $1 has started" has_no_unstarted_member "$4"
+}
+
+add_through() {
+  ctl "$1" member add "$2" --peer-urls "$3" >"$work_dir/added"
+}
+
+has_no_unstarted_member() {
+  ctl "$1" member list >"$work_dir/list" && ! grep -q unstarted "$work_dir/list"
+}
+
+# remove N ID ENDPOINTS
+remove() {
+  local pid=${pids[$1]}
+  unset "pids[$1]"
+  await "member $1 is removed" is_removed "$2" "$3"
+  await "member $1 exits" timeout 1 tail --pid "$pid" -f /dev/null
+  rm -r "$(data_directory "$1")"
+}
+
+is_removed() {
+  quietly ctl "$2" member remove "$1"
+  ctl "$2" member list >"$work_dir/list" && ! grep -q "^$1," "$work_dir/list"
+}
+
+# A second member that holds the data while a single one is replaced: add_spare PEER_URL
+add_spare() {
+  local peer=${1%%:*}://127.0.0.1:12380
+  mkdir "$(directory 9)"
+  : >"$(directory 9)/variables"
+  printf -- '--%s\n' name=spare {listen,advertise}-client-urls=$spare {listen,initial-advertise}-peer-urls="$peer" \
+    peer-{cert-file="$pki/member.crt",key-file="$pki/member.key",trusted-ca-file="$pki/ca.crt"} >"$(directory 9)/arguments"
+  add 9 spare "$peer" "$all"
+}
+
+# The id, the name and the peer URL of a member: describe N
+describe() {
+  local id
+  id=$(ctl "${endpoints[$1]}" endpoint status | cut -d , -f 2)
+  listed "${endpoints[$1]}" "^${id# }," '$1, $3, $4'
+}
+
+replace_first() {
+  local id member peer others=${endpoints[2]:-$spare}
+  read -r id member peer < <(describe 1)
+  [ "${#numbers[@]}" -gt 1 ] || add_spare "$peer"
+  remove 1 "$id" "$others"
+  add 1 "$member" "$peer" "$others"
+  [ "${#numbers[@]}" -gt 1 ] || remove 9 "$(listed "$all" spare '$1')" "$all"
+  await_traffic
+}
+
+restore() {
+  local n member peer data described=() cluster
+  quietly ctl "${endpoints[1]}" snapshot save "$work_dir/snapshot.db" || abort 'no snapshot was saved'
+  quietly ctl "$all" del --prefix key/
+  cluster=$(listed "$all" . '$3 "=" $4' | paste -sd ,)
+  for n in "${numbers[@]}"; do described[n]=$(describe "$n"); done
+  for n in "${numbers[@]}"; do
+    read -r _ member peer <<<"${described[n]}"
+    data=$(data_directory "$n")
+    stop_member "$n"
+    rm -r "$data"
+    etcdutl snapshot restore "$work_dir/snapshot.db" --data-dir "$data" --name "$member" --initial-cluster "$cluster" \
+      --initial-advertise-peer-urls "$peer" >>"$work_dir/etcdctl.txt" 2>&1 || abort 'etcdutl has failed'
+  done
+  for n in "${numbers[@]}"; do start_member "$n"; done
+  for n in "${numbers[@]}"; do await_member "$n"; done
+  await 'the deleted keys are back' has_every_write
+}
+
 check() {
   local n
   ! is_taken 2379 || abort 'port 2379 is in use'
-  for n in 1 $(! grep -q '{n}' "$here/$1.conf" || echo 2 3); do
-    start_member "$1" "$n"
-  done
-  if put "$1"; then
-    ok "$1"
-  else
-    fail "$1"
-    tail -n 5 "$work_dir/$1"-?.txt "$work_dir/etcdctl.txt" | cut -c 1-300
-  fi
+  rm -f "$work_dir"/*.log
+  numbers=(1)
+  ! grep -q '{n}' "$here/$name.conf" || numbers+=(2 3)
+  find_endpoints
+  for n in "${numbers[@]}"; do configure "$n"; done
+  for n in "${numbers[@]}"; do start_member "$n"; done
+  for n in "${numbers[@]}"; do await_member "$n"; done
+  start_traffic
+  await_traffic
+  restart_each
+  replace_first
+  stop_traffic
+  restore
   stop_all
   pids=()
 }
 
+explain() {
+  tail -n 15 "$work_dir"/*.log "$work_dir/etcdctl.txt" | cut -c 1-300
+}
+
+command -v etcdutl >/dev/null || usage 'This script needs etcdutl'
 begin_checks
 pki=$work_dir/pki
+spare=http://127.0.0.1:12379
+# Indexes of `pids`.
+writer=10 watcher=11
 server=("$balsa" etcd)
 [ -z "${ETCD:-}" ] || server=("$ETCD")
 (make_certificates) >"$work_dir/openssl.txt" 2>&1 || abort 'openssl made no certificates'
 "${server[@]}" --version || abort 'the server does not run'
 
-step 'Start each configuration, and put a key'
 [ $# -gt 0 ] || set -- "$here"/*.conf
 for name in "$@"; do
-  check "$(basename "$name" .conf)"
+  name=$(basename "$name" .conf)
+  step "$name"
+  check
 done
