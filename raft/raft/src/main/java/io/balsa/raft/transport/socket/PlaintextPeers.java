@@ -21,7 +21,9 @@ final class PlaintextPeers {
 
     void onDisconnected(TrafficSender sender) {
         if (outbound.remove(sender) && outbound.isEmpty()) {
-            List.copyOf(inbound).forEach(Channel::close);
+            for (var connection : List.copyOf(inbound)) {
+                var unused = connection.close();
+            }
         }
     }
 
