@@ -82,6 +82,7 @@ import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.machine.Machine.UnavailableException;
 import io.balsa.raft.spi.StateFiles;
 
@@ -140,7 +141,12 @@ import java.util.stream.Stream;
 /// next delta only once the node reports it as stored, so a failed snapshot loses no changes. If
 /// [#restore] or [#apply] throws anything else, the state is undefined and the member must stop.
 public final class KvStore
-        implements StateMachine<LazyResult>, Incremental, StateFiles.Owner, Digesting, Closeable {
+        implements StateMachine<LazyResult>,
+                Incremental,
+                StateFiles.Owner,
+                Digesting,
+                Machine.Repairable,
+                Closeable {
     /// The highest cluster version that this build supports. Increment it for any change to
     /// commands or snapshots that older builds could not apply identically, and use the change only
     /// once [#version] has reached the new number.
@@ -776,6 +782,11 @@ public final class KvStore
     /// The background work on the revision files. Without it, disk space is never freed.
     public Upkeep upkeep() {
         return upkeep;
+    }
+
+    @Override
+    public boolean needsRepair() {
+        return upkeep().isDamaged();
     }
 
     /// Closes the files. Call it after the node and the [#upkeep] have stopped.

@@ -310,6 +310,11 @@ public final class Applier<R> {
         return !isDamaged && state.index() >= rebuildsThrough;
     }
 
+    /// See [Machine.Repairable]. Can be called on any thread.
+    public boolean needsRepair() {
+        return machine.needsRepair();
+    }
+
     /// Changes whenever an entry is applied, also during a rebuild. Can be called on any thread.
     long progress() {
         return state.index();

@@ -252,13 +252,15 @@ final class EventLoop<R> {
                         : hasRecovered() ? ApplyState.APPLYING : ApplyState.RECOVERING);
     }
 
-    /// A learner must have applied the entry that added it, so that it is known to work. A voter
-    /// that restores its own snapshot at a start counts as it did before.
+    /// A learner must have applied the entry that added it, so that it is known to work, and have
+    /// all its files. A voter that restores its own snapshot at a start counts as it did before.
     private boolean hasRecovered() {
         var applied = lanes.applier().appliedIndex();
         return applied >= receivedIndex
                 && lanes.applier().isIntact()
-                && (applied >= Math.max(1, raft.membershipEntry().index()) || !isNewMember());
+                && !(isNewMember()
+                        && (applied < Math.max(1, raft.membershipEntry().index())
+                                || lanes.applier().needsRepair()));
     }
 
     private boolean isNewMember() {

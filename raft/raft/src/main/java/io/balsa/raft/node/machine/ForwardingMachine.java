@@ -81,6 +81,11 @@ public interface ForwardingMachine<R> extends Machine<R> {
     }
 
     @Override
+    default boolean needsRepair() {
+        return machine().needsRepair();
+    }
+
+    @Override
     default boolean isStorageFault(Throwable thrown) {
         return machine().isStorageFault(thrown);
     }

@@ -268,6 +268,11 @@ final class GuardedMachine<R> implements Machine<R> {
     }
 
     @Override
+    public boolean needsRepair() {
+        return machine instanceof Repairable repairable && repairable.needsRepair();
+    }
+
+    @Override
     public StateDigest stateDigest() {
         return machine instanceof Digesting digesting
                 ? Callbacks.call("stateDigest", () -> requireNonNull(digesting.stateDigest()))

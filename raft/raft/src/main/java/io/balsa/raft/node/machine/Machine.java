@@ -76,6 +76,11 @@ public interface Machine<R> extends StateMachine<R> {
     /// Whether it is [OnDisk]. Thread-safe.
     boolean recovers();
 
+    /// See [Repairable]. Thread-safe.
+    default boolean needsRepair() {
+        return false;
+    }
+
     /// Whether what a query has thrown means that the state must be rebuilt.
     boolean isStorageFault(Throwable thrown);
 
@@ -94,6 +99,14 @@ public interface Machine<R> extends StateMachine<R> {
 
     /// Called last.
     void close();
+
+    /// A state machine of Balsa's own that restores a snapshot despite damaged files, and repairs
+    /// them from other members afterwards. A new member is not promoted before that, because the
+    /// voters that it replaces may have the only copy.
+    interface Repairable {
+        /// Runs on the event loop, so it must not block.
+        boolean needsRepair();
+    }
 
     /// The state machine's disk has failed, so its state is unknown.
     final class StorageFault extends RuntimeException {
