@@ -98,8 +98,8 @@ public record RaftState(
     public enum ApplyState {
         /// It applies what is committed.
         APPLYING,
-        /// It is new and catching up, restores a snapshot, or rebuilds its state after a storage
-        /// fault.
+        /// It is new and catches up or repairs its files, restores a snapshot, or rebuilds its
+        /// state after a storage fault.
         RECOVERING,
         /// One command, query or callback has taken more than two seconds. The log says which.
         STALLED,

@@ -269,6 +269,35 @@ class DamagedValuesTest {
         trigger.purge(members.await(trigger.snapshot()).index());
     }
 
+    /// Otherwise it could replace the voter that has the only intact copy.
+    @Test
+    void aLearnerIsPromotedOnlyOnceItHasRepairedItsFiles() throws IOException {
+        var servers = filled(3);
+        var leader = members.leader(servers);
+        var intact = members.followers(servers).getFirst();
+        var other = members.followers(servers).getLast();
+        intact.crash();
+        snapshotAndPurge(leader);
+        damage(leader, 7);
+        damage(other, 7);
+        var learner = members.start(VirtualMembers.joining(4, servers));
+        var address = learner.config().node().advertised().toString();
+        members.await(
+                leader.running()
+                        .member()
+                        .node()
+                        .membership()
+                        .addLearner(learner.id(), address, true));
+
+        members.advance(Duration.ofSeconds(40));
+        assertThat(learner.state().appliedIndex()).isEqualTo(leader.state().commitIndex());
+        assertThat(leader.state().membership().voters()).doesNotContain(learner.id());
+
+        intact.start();
+        members.await(() -> leader.state().membership().voters().contains(learner.id()));
+        assertThat(get(learner, 7)).isEqualTo(value(7));
+    }
+
     /// Its start cuts its files back to its snapshot, and the leader's snapshot replaces its log.
     @Test
     void aFollowerThatNeedsASnapshotKeepsTheLastCopyOfAValue() throws IOException {
