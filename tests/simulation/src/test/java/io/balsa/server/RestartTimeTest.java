@@ -62,6 +62,22 @@ class RestartTimeTest {
     }
 
     @Test
+    void itWaitsForAsLongAsItCatchesUp() {
+        var three = members.three();
+        var follower = members.followers(three).getFirst();
+        var leader = members.leader(three);
+        members.await(members.cluster()::isHealthy);
+        members.advance(Duration.ofSeconds(1));
+        follower.crash();
+        put(leader, "a".repeat(100_000), 100);
+        members.cluster().peers().slowDown(leader.id(), follower.id(), Duration.ZERO, 700_000);
+
+        members.await(start(follower));
+
+        assertThat(follower.state().appliedIndex()).isEqualTo(leader.state().commitIndex());
+    }
+
+    @Test
     void withoutALeaderItWaitsForOnlyASecond() {
         var three = members.three();
         put(members.leader(three), "a", 1);

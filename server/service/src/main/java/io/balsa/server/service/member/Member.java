@@ -338,15 +338,16 @@ public final class Member implements AutoCloseable {
     }
 
     /// Completes when the member should accept connections of clients. After a restart, it first
-    /// catches up, for at most a request timeout, so that clients keep using the other members
-    /// instead of waiting here. It does not wait if there seems to be no other member that serves.
+    /// catches up, so that clients keep using the other members instead of waiting here. It does
+    /// not wait if there seems to be no other member that serves, or once it has applied nothing
+    /// for a request timeout.
     public CompletableFuture<?> readyForConnections() {
         var state = node.state();
         if (state.logTrust() != LogTrust.PROVEN || state.membership().voters().size() < 2) {
             return completedFuture(true);
         }
         var isTime = new CompletableFuture<Boolean>();
-        var _ = store.catchUp().whenComplete((_, _) -> isTime.complete(true));
+        completeOnceCaughtUpOrStuck(isTime);
         scheduler.schedule(
                 () -> {
                     if (leaderPresence.isStarting()) {
@@ -355,6 +356,19 @@ public final class Member implements AutoCloseable {
                 },
                 LEADER_CONTACT_NANOS);
         return isTime;
+    }
+
+    private void completeOnceCaughtUpOrStuck(CompletableFuture<Boolean> isTime) {
+        var before = node.state().appliedIndex();
+        var _ =
+                store.catchUp()
+                        .whenComplete((_, failure) -> {
+                            if (failure != null && node.state().appliedIndex() > before) {
+                                completeOnceCaughtUpOrStuck(isTime);
+                            } else {
+                                isTime.complete(true);
+                            }
+                        });
     }
 
     /// Takes over the limits, the quota, the retention and the backup settings of `changed`. The
