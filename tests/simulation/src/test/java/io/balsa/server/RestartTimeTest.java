@@ -6,6 +6,8 @@ import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
 import java.util.Map;
@@ -61,8 +63,9 @@ class RestartTimeTest {
         assertThat(follower.state().appliedIndex()).isEqualTo(leader.state().commitIndex());
     }
 
-    @Test
-    void itWaitsForAsLongAsItCatchesUp() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void itWaitsForAsLongAsItCatchesUp(boolean needsSnapshot) {
         var three = members.three();
         var follower = members.followers(three).getFirst();
         var leader = members.leader(three);
@@ -70,6 +73,10 @@ class RestartTimeTest {
         members.advance(Duration.ofSeconds(1));
         follower.crash();
         put(leader, "a".repeat(100_000), 100);
+        if (needsSnapshot) {
+            var trigger = leader.running().member().node().trigger();
+            trigger.purge(members.await(trigger.snapshot()).index());
+        }
         members.cluster().peers().slowDown(leader.id(), follower.id(), Duration.ZERO, 700_000);
 
         members.await(start(follower));

@@ -411,6 +411,12 @@ public final class RunningMember<R> {
                                 .take()
                                 .thenRun(() -> lanes.snapshots().traffic().receive(from, request));
             } else if (message instanceof PeerMessage.Transfer transfer) {
+                if (transfer instanceof PeerMessage.Block(var request, var content)
+                        && request.isBulk()
+                        && content != null) {
+                    metrics.counterRecorder()
+                            .count(RaftCounter.SNAPSHOTS_RECEIVED_BYTES, content.remaining());
+                }
                 lanes.snapshots().traffic().receive(from, transfer);
             } else if (message instanceof PeerMessage.AppliedDigest digest) {
                 lanes.onDigest(from, digest);

@@ -17,6 +17,7 @@ import io.balsa.raft.member.Node;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.server.service.admission.AdmissionController;
 import io.balsa.server.service.auth.Authenticator;
 import io.balsa.server.service.auth.Authenticator.AdminPolicy;
@@ -339,7 +340,7 @@ public final class Member implements AutoCloseable {
 
     /// Completes when the member should accept connections of clients. After a restart, it first
     /// catches up, so that clients keep using the other members instead of waiting here. It does
-    /// not wait if there seems to be no other member that serves, or once it has applied nothing
+    /// not wait if there seems to be no other member that serves, or once it has made no progress
     /// for a request timeout.
     public CompletableFuture<?> readyForConnections() {
         var state = node.state();
@@ -359,16 +360,22 @@ public final class Member implements AutoCloseable {
     }
 
     private void completeOnceCaughtUpOrStuck(CompletableFuture<Boolean> isTime) {
-        var before = node.state().appliedIndex();
+        var before = progress();
         var _ =
                 store.catchUp()
                         .whenComplete((_, failure) -> {
-                            if (failure != null && node.state().appliedIndex() > before) {
+                            if (failure != null && progress() > before) {
                                 completeOnceCaughtUpOrStuck(isTime);
                             } else {
                                 isTime.complete(true);
                             }
                         });
+    }
+
+    /// Grows while the member applies entries or receives a snapshot.
+    private long progress() {
+        return node.state().appliedIndex()
+                + node.counters().of(RaftCounter.SNAPSHOTS_RECEIVED_BYTES);
     }
 
     /// Takes over the limits, the quota, the retention and the backup settings of `changed`. The
