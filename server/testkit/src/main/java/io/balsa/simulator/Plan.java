@@ -138,7 +138,8 @@ public record Plan(
         return new Plan(other, members, faultyNanos, workloads, incidents);
     }
 
-    Plan withMembers(int count) {
+    /// The same plan for a cluster of another size.
+    public Plan withMembers(int count) {
         return new Plan(seed, count, faultyNanos, workloads, incidents);
     }
 

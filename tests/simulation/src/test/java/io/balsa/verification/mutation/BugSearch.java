@@ -10,7 +10,7 @@ import io.balsa.raft.testkit.simulation.Simulation;
 import io.balsa.raft.testkit.simulation.SystemUnderTest;
 import io.balsa.simulator.Plan;
 import io.balsa.simulator.ServerSimulation;
-import io.balsa.simulator.WorkloadKind;
+import io.balsa.simulator.fault.Incident;
 import io.balsa.verification.host.HostSimulation;
 
 import java.util.List;
@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 /// seed is pinned, so a change that shifts the schedule needs no change here. If a search fails,
 /// the simulation has become weaker: make the situation more likely, instead of raising the budget.
 ///
-/// @param workloads of the server, of which a seed must have one to be worth running
-public record BugSearch(Simulator simulator, List<String> workloads) {
+/// @param kinds the server's workloads or faults, of which a seed must have one to be worth running
+public record BugSearch(Simulator simulator, List<String> kinds) {
     private static final String FOUND = "found by seed ";
 
     enum Simulator {
@@ -30,6 +30,7 @@ public record BugSearch(Simulator simulator, List<String> workloads) {
         STATE_FILES(seed -> Simulation.run(seed, SystemUnderTest.registersInFiles()), 2_000),
         HOSTS(HostSimulation::run, 2_000),
         SERVER(seed -> ServerSimulation.run(Plan.of(seed)).summary(), 2_000),
+        ONE_MEMBER(seed -> ServerSimulation.run(Plan.of(seed).withMembers(1)).summary(), 200),
         AUTOPILOT(seed -> ServerSimulation.run(Plan.ofAutopilot(seed)).summary(), 500),
         BACKUP(seed -> ServerSimulation.run(Plan.ofBackup(seed)).summary(), 500),
         RECOVERY(seed -> ServerSimulation.run(Plan.ofRecovery(seed)).summary(), 1_000);
@@ -49,9 +50,9 @@ public record BugSearch(Simulator simulator, List<String> workloads) {
         return new BugSearch(simulator, List.of());
     }
 
-    /// In the seeds of the server that have one of these workloads.
-    static BugSearch with(WorkloadKind... kinds) {
-        return new BugSearch(Simulator.SERVER, Stream.of(kinds).map(WorkloadKind::name).toList());
+    /// In the seeds of the server that have one of these workloads or faults.
+    static BugSearch with(Enum<?>... kinds) {
+        return new BugSearch(Simulator.SERVER, Stream.of(kinds).map(Enum::name).toList());
     }
 
     /// Asserts that a seed violates any property once the bug is planted.
@@ -81,15 +82,15 @@ public record BugSearch(Simulator simulator, List<String> workloads) {
                 PatchedClassLoader.of(bug)
                         .loadClass(BugSearch.class.getName())
                         .getMethod("search", String.class, List.class, String.class, int.class)
-                        .invoke(null, simulator.name(), workloads, property, seedsMax);
+                        .invoke(null, simulator.name(), kinds, property, seedsMax);
     }
 
     /// Runs in the patched copy of Balsa, which shares only the JDK's types with its caller.
     ///
     /// @param property empty for any
     public static String search(
-            String simulator, List<String> workloads, String property, int seedsMax) {
-        var search = new BugSearch(Simulator.valueOf(simulator), workloads);
+            String simulator, List<String> kinds, String property, int seedsMax) {
+        var search = new BugSearch(Simulator.valueOf(simulator), kinds);
         var runner = new SeedRunner(seed -> search.run(seed, property), Seeds.first());
         runner.run(seeds -> seeds < seedsMax);
         var failure = runner.failure();
@@ -98,12 +99,16 @@ public record BugSearch(Simulator simulator, List<String> workloads) {
                 : FOUND + failure.seed() + ": " + failure.violation();
     }
 
+    private boolean hasAKind(Plan plan) {
+        var faults = plan.incidents().stream().map(Incident::kind);
+        return Stream.concat(plan.workloads().keySet().stream(), faults)
+                .anyMatch(kind -> kinds.contains(kind.name()));
+    }
+
     /// The report of a seed that does not find the bug only counts the other violations.
     private Report run(long seed, String property) {
         var others = new Coverage();
-        if (workloads.isEmpty()
-                || Plan.of(seed).workloads().keySet().stream()
-                        .anyMatch(kind -> workloads.contains(kind.name()))) {
+        if (kinds.isEmpty() || hasAKind(Plan.of(seed))) {
             var report = simulator.simulation.apply(seed);
             var violation = report.violation();
             if (violation != null

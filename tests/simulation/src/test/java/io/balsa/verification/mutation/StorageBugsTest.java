@@ -1,5 +1,6 @@
 package io.balsa.verification.mutation;
 
+import io.balsa.simulator.fault.ServerFault;
 import io.balsa.simulator.property.NoInternalErrors;
 import io.balsa.simulator.property.storage.DamageIsRepaired;
 import io.balsa.simulator.property.storage.FilesSurviveCrashes;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 @Tag("nightly")
 class StorageBugsTest {
     private static final BugSearch BUGS = BugSearch.in(Simulator.SERVER);
+    private static final BugSearch BIT_ROT = BugSearch.with(ServerFault.BIT_ROT);
 
     @Test
     void findsACheckpointWithoutAnFsync() throws Exception {
@@ -46,7 +48,7 @@ class StorageBugsTest {
 
     @Test
     void findsAValueThatIsNotVerified() throws Exception {
-        BUGS.assertFound(
+        BIT_ROT.assertFound(
                 inStore(
                         "a value is returned unverified",
                         "files/ChangeReader",
@@ -56,7 +58,7 @@ class StorageBugsTest {
 
     @Test
     void findsAScrubThatSkipsValues() throws Exception {
-        BUGS.assertFound(
+        BIT_ROT.assertFound(
                 inStore(
                         "the scrub verifies only metadata",
                         "files/RevisionFile",
@@ -106,6 +108,7 @@ class StorageBugsTest {
                 ValuesStayReadable.class);
     }
 
+    /// [SlowReadersKeepTheirValues] provokes it, and the failed call is noticed first.
     @Test
     void findsAPinThatHoldsNothing() throws Exception {
         BUGS.assertFound(
@@ -113,19 +116,20 @@ class StorageBugsTest {
                         "files are closed although a reader has pinned them",
                         "files/Pins",
                         new Change("ended.getFirst().pins.get() == 0", "true")),
-                SlowReadersKeepTheirValues.class);
+                ValuesStayReadable.class);
     }
 
     @Test
     void findsAnIntactFileThatStaysMarkedAsDamaged() throws Exception {
-        BUGS.assertFound(
-                PlantedBug.inService(
-                        "a single member never reads a file again that was unreadable",
-                        "upkeep/Repair",
-                        new Change(
-                                "files.recheck()",
-                                "others().isEmpty() ? List.of() : files.recheck()")),
-                DamageIsRepaired.class);
+        BugSearch.in(Simulator.ONE_MEMBER)
+                .assertFound(
+                        PlantedBug.inService(
+                                "a single member never reads a file again that was unreadable",
+                                "upkeep/Repair",
+                                new Change(
+                                        "files.recheck()",
+                                        "others().isEmpty() ? List.of() : files.recheck()")),
+                        DamageIsRepaired.class);
     }
 
     @Test
