@@ -120,12 +120,15 @@ class KeyValueBugsTest {
 
     @Test
     void ignoredQuota() throws Exception {
-        BUGS.assertFound(
-                PlantedBug.inFile(
-                        "the quota counts keys instead of bytes",
-                        STORE + "StoreSpace.java",
-                        new Change("Math.max(sizeBytes(),", "Math.max(store.latest().size(),")),
-                NoSpaceIsEnforced.class);
+        BugSearch.with(WorkloadKind.ALARMS)
+                .assertFound(
+                        PlantedBug.inFile(
+                                "the quota counts keys instead of bytes",
+                                STORE + "StoreSpace.java",
+                                new Change(
+                                        "Math.max(sizeBytes(),", "Math.max(store.latest().size(),"),
+                                new Change("sizeBytes() + bytes >=", "store.latest().size() >=")),
+                        NoSpaceIsEnforced.class);
     }
 
     @Test
