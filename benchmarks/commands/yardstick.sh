@@ -19,6 +19,7 @@ option loads cold,light,small,k8s,failover,restart,big 'loads to run'
 option rounds 5 'rounds of each load'
 option runs 1 'repetitions of everything; --record keeps the median and the range'
 option nodes 5000 'size of the replayed Kubernetes cluster'
+option etcd-nodes 0 'another size for etcd, to find the largest that each server holds'
 option minutes 20 'length of the replay'
 option plot '' "SVG file for the replay's latency over time"
 etcd_option
@@ -38,7 +39,7 @@ main() {
   printf '\n%-60s %10s %10s\n' '' Balsa "$(etcd_version)"
   for _ in $(seq "${opt[runs]}"); do
     TMPDIR=$data "$scratch/yardstick" -rounds "${opt[rounds]}" -nodes "${opt[nodes]}" -replay "${opt[minutes]}m" \
-      -plot "${opt[plot]}" -a "$balsa etcd" -b "$etcd" "${loads[@]}"
+      -nodes-b "${opt[etcd-nodes]}" -plot "${opt[plot]}" -a "$balsa etcd" -b "$etcd" "${loads[@]}"
   done
 }
 

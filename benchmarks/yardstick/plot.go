@@ -6,7 +6,7 @@ import (
 )
 
 // plot draws the p99 latencies of both replays over time as SVG, on a logarithmic scale.
-func plot(balsa, etcd []float64) []byte {
+func plot(balsa, etcd []float64, nodesOfBalsa, nodesOfEtcd float64) []byte {
 	const left, width, bottom, decade = 60.0, 640.0, 290.0, 50.0
 	y := func(millis float64) float64 { return bottom - decade*math.Log10(min(max(millis, 1), 1e5)) }
 	svg := []byte(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 760 340" font-family="sans-serif" font-size="13" fill="#444">
@@ -15,7 +15,8 @@ func plot(balsa, etcd []float64) []byte {
 	text := func(x, y float64, attributes, words string) {
 		svg = fmt.Appendf(svg, "<text x=\"%.0f\" y=\"%.0f\" %s>%s</text>\n", x, y, attributes, words)
 	}
-	text(left, 22, `font-weight="bold"`, fmt.Sprintf("Replay of %d nodes: p99 of the writes in each %v", *nodeCount, window))
+	text(left, 22, `font-weight="bold"`, fmt.Sprintf("Replay of %g nodes on Balsa and %g on etcd: p99 of the writes in each %v",
+		nodesOfBalsa, nodesOfEtcd, window))
 	for power, label := range []string{"1 ms", "10 ms", "100 ms", "1 s", "10 s", "100 s"} {
 		at := y(math.Pow10(power))
 		svg = fmt.Appendf(svg, "<path d=\"M%.0f %.0fh%.0f\" stroke=\"#ddd\"/>\n", left, at, width)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"io/fs"
@@ -17,6 +18,7 @@ import (
 
 var (
 	nodeCount  = flag.Int("nodes", 5000, "size of the Kubernetes cluster that is replayed")
+	nodesOfB   = flag.Int("nodes-b", 0, "another size for the second server")
 	replayTime = flag.Duration("replay", 20*time.Minute, "length of the replay, which has four compaction periods")
 	plotFile   = flag.String("plot", "", "SVG file for the replay's latency over time")
 )
@@ -194,17 +196,17 @@ type figure struct {
 }
 
 // runReplay returns its figures, and the p99 of the writes in each window.
-func runReplay(command string, secure mutualTLS) (figures []figure, timeline []float64) {
+func runReplay(command string, count int, secure mutualTLS) (figures []figure, timeline []float64) {
 	r := &replay{cluster: startSecure(command+" --quota-backend-bytes=8589934592", 24000, 3, secure)}
 	defer r.stop()
 	r.client, r.slots = r.clientOfAll(), make(chan struct{}, writesInFlightMax)
 	defer r.client.Close()
 	r.millis = make([][]float64, (*replayTime+window-1)/window)
-	r.nodes, r.leases, r.pods = r.fill(nodes, *nodeCount), r.fill(nodeLeases, *nodeCount), r.fill(pods, podsPerNode**nodeCount)
+	r.nodes, r.leases, r.pods = r.fill(nodes, count), r.fill(nodeLeases, count), r.fill(pods, podsPerNode*count)
 	r.grantEventLease(0)
 	server := startAPIServer(r.clientOfAll())
 
-	size, cpu := float64(*nodeCount), r.cpuSeconds()
+	size, cpu := float64(count), r.cpuSeconds()
 	r.begin = time.Now()
 	var tasks sync.WaitGroup
 	tasks.Go(func() { r.pace(size/10, r.update(nodeLeases, r.leases)) })
@@ -227,6 +229,7 @@ func runReplay(command string, secure mutualTLS) (figures []figure, timeline []f
 	}
 	all := slices.Concat(r.millis...)
 	return []figure{
+		{"nodes", size},
 		{"writes per second", float64(len(all)) / replayTime.Seconds()},
 		{"median write, ms", median(all)},
 		{"p99 of a write, ms", p99(all)},
@@ -245,12 +248,12 @@ func compareReplays(a, b string) {
 	must(err)
 	defer os.RemoveAll(dir)
 	secure := newMutualTLS(dir)
-	ofA, timelineOfA := runReplay(a, secure)
-	ofB, timelineOfB := runReplay(b, secure)
+	ofA, timelineOfA := runReplay(a, *nodeCount, secure)
+	ofB, timelineOfB := runReplay(b, cmp.Or(*nodesOfB, *nodeCount), secure)
 	for i, each := range ofA {
-		row(fmt.Sprintf("replay of %d nodes, %s", *nodeCount, each.name), each.value, ofB[i].value)
+		row("replay, "+each.name, each.value, ofB[i].value)
 	}
 	if *plotFile != "" {
-		must(os.WriteFile(*plotFile, plot(timelineOfA, timelineOfB), 0o644))
+		must(os.WriteFile(*plotFile, plot(timelineOfA, timelineOfB, ofA[0].value, ofB[0].value), 0o644))
 	}
 }
