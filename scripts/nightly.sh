@@ -36,8 +36,9 @@ applications    | root ip nft mkfs | tests tests/scenarios HostileApplicationsIT
 differential    | etcd | tests/compatibility/differential/run.sh $((20000 * scale)) $seed
 
 static-analysis | | maven compile -pl tests/static-analysis "-Danalyzed.sources=*"
-planted-bugs    | | tagged "*Bugs*Test,!RecoveryBugsTest,!BackupBugsTest" -pl tests/simulation -am
-recovery-bugs   | | tagged RecoveryBugsTest,BackupBugsTest -pl tests/simulation -am
+raft-bugs       | | tagged "PlantedBugs*Test,HostBugsTest,StateFilesBugsTest" -pl tests/simulation -am
+server-bugs     | | tagged "*BugsTest,!PlantedBugs*,!HostBugs*,!StateFilesBugs*,!StorageBugs*,!RecoveryBugs*,!BackupBugs*" -pl tests/simulation -am
+storage-bugs    | | tagged StorageBugsTest,RecoveryBugsTest,BackupBugsTest -pl tests/simulation -am
 overload        | | tagged "**/scenarios/overload/*IT,!EveryLimitIT" -pl tests/scenarios -am
 limits          | | tagged EveryLimitIT -pl tests/scenarios -am
 scenarios       | root mkfs | tagged "**/scenarios/**/*,!**/overload/*,!ChaosIT,!HostileApplicationsIT" -pl tests/scenarios -am -Dscenario.transport=$(pick grpc http tcp)
