@@ -44,7 +44,9 @@ public record BitRot(SimulatedServer member, Ledger ledger, SplittableRandom ran
     /// Flips a bit of a record whose revision is not `spared` yet, and adds that revision.
     public void inflictOnAnother(Set<Long> spared) {
         try {
-            for (var name : revisionFiles(member).reversed()) {
+            var names = revisionFiles(member);
+            // A member that starts writes its newest files again, from its log.
+            for (var name : member.isUp() ? names.reversed() : names) {
                 var records = ByteBuffer.wrap(content(name).getBytes(ISO_8859_1));
                 while (records.remaining() > RECORD_BYTES_MIN
                         && records.getInt(records.position()) > 0) {

@@ -85,7 +85,7 @@ final class DamagedDisk {
             }
             case REVISION_FILE -> {
                 hasAllFiles = false;
-                deleteAny(member.storeDisk(), ".*\\.(rev|tail)");
+                deleteRevisionFile(damagedRevisions);
             }
             case LOG_END -> {
                 var segments = names(disk, ".*\\.log");
@@ -104,11 +104,19 @@ final class DamagedDisk {
         return disk.list().stream().filter(name -> name.matches(pattern)).toList();
     }
 
-    private void deleteAny(Disk disk, String pattern) throws IOException {
-        var names = names(disk, pattern);
+    /// Prefers one with a revision that is damaged on another member.
+    private void deleteRevisionFile(Set<Long> damaged) throws IOException {
+        var names = names(member.storeDisk(), ".*\\.(rev|tail)");
+        var first = damaged.stream().mapToLong(Long::longValue).min().orElse(0);
+        var before = names.stream().filter(name -> firstRevision(name) <= first).toList();
         if (!names.isEmpty()) {
-            disk.delete(Choice.any(names, random));
+            member.storeDisk()
+                    .delete(before.isEmpty() ? Choice.any(names, random) : before.getLast());
         }
+    }
+
+    private static long firstRevision(String file) {
+        return Long.parseLong(file.split("[-.]", 2)[0]);
     }
 
     /// Prefers the frames that no snapshot covers. Returns the segment; empty if there is no frame.

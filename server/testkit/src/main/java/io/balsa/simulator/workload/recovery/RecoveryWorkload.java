@@ -50,6 +50,12 @@ public final class RecoveryWorkload implements Workload {
     private static final int ROUNDS = 10;
     private static final int QUIET_ROUNDS = 4;
 
+    /// In the order of the members: the first two lose the same record, and the third comes last.
+    private static final List<Harm> LAST_COPY = List.of(Harm.VALUE, Harm.REVISION_FILE, Harm.NONE);
+
+    /// Long enough to find that damage, and for several attempts to repair it.
+    private static final long ABSENCE_NANOS = MILLISECONDS.toNanos(20_000);
+
     private final WorkloadContext context;
     private final SimulatedCluster cluster;
     private final World world;
@@ -172,7 +178,10 @@ public final class RecoveryWorkload implements Workload {
         var revisions = new HashSet<Long>();
         var kinds = drawHarms();
         for (var member : members) {
-            var drawn = context.any(kinds);
+            var drawn =
+                    kinds.equals(LAST_COPY)
+                            ? kinds.get(Math.min(harms.size(), kinds.size() - 1))
+                            : context.any(kinds);
             var harm = drawn == Harm.FORCED && harms.containsValue(drawn) ? Harm.NONE : drawn;
             harms.put(member, harm);
             member.narrate("suffers " + harm);
@@ -204,6 +213,7 @@ public final class RecoveryWorkload implements Workload {
         return switch (context.random().nextInt(4)) {
             case 0 -> List.of(Harm.OLDER_COPY, Harm.OLDER_COPY, context.any(all));
             case 1 -> List.of(Harm.LOG_RECORD, Harm.LOG_RECORD, Harm.SNAPSHOT, context.any(all));
+            case 2 -> context.oneIn(3) ? LAST_COPY : List.of(context.any(all), context.any(all));
             default -> List.of(context.any(all), context.any(all), context.any(all));
         };
     }
@@ -215,6 +225,11 @@ public final class RecoveryWorkload implements Workload {
                     var isLate = context.oneIn(harm == Harm.OLDER_COPY ? 6 : 2);
                     firstRounds.put(member, isLate ? context.random().nextInt(ROUNDS - 2) : 0);
                 });
+        if (List.copyOf(disaster.harms().values()).equals(LAST_COPY)) {
+            isWriting = false;
+            cluster.members().subList(0, 2).forEach(SimulatedServer::start);
+            world.runFor(ABSENCE_NANOS);
+        }
         for (var round = 0; round < ROUNDS + QUIET_ROUNDS; round++) {
             isWriting = round < ROUNDS;
             for (var member : cluster.members()) {
