@@ -59,8 +59,8 @@ public final class NodeTrigger implements Trigger {
         requirement.submit();
     }
 
-    /// Tells a member that has restarted which of its entries it had known to be committed. It then
-    /// applies those before a snapshot replaces them.
+    /// Tells a member that has restarted which of its entries are committed. It then applies those
+    /// before a snapshot replaces them.
     public void recallCommit(EntryId committed) {
         new OperatorRequest(runningMember.inbox(), () -> new Event.CommitRecalled(committed))
                 .submit();

@@ -13,7 +13,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -31,6 +35,10 @@ final class GuardedLog implements LogStore {
 
     private final LogStore log;
     private final RecoveryFiles files;
+
+    /// The last index of each term that the log had when it was opened.
+    private final Map<Long, Long> termEnds = new HashMap<>();
+
     private volatile @Nullable Supplier<RaftState> member;
     private volatile boolean hasDropped;
 
@@ -47,6 +55,11 @@ final class GuardedLog implements LogStore {
         this.files = files;
         this.hasDropped = !files.dropped().isEmpty();
         var starts = log.recovery().log().termStarts();
+        var end = log.recovery().log().lastIndex();
+        for (var start : starts.reversed()) {
+            termEnds.put(start.term(), end);
+            end = start.index() - 1;
+        }
         for (var start :
                 starts.subList(Math.max(0, starts.size() - TERM_STARTS_MAX), starts.size())) {
             if (!files.hasMilestone(start.term())) {
@@ -58,6 +71,18 @@ final class GuardedLog implements LogStore {
     /// The first entries of the terms that are no milestones yet.
     List<JoinResponse.Entry> termStarts() {
         return termStarts.stream().filter(start -> !files.hasMilestone(start.getTerm())).toList();
+    }
+
+    /// The last entry that the log had when it was opened, and that its own record or one of these
+    /// shows to be committed. A committed entry commits all earlier ones of its term.
+    EntryId lastCommitted(Stream<EntryId> committed) {
+        return committed
+                .filter(entry -> termEnds.containsKey(entry.term()))
+                .map(entry ->
+                        new EntryId(
+                                entry.term(),
+                                Math.min(entry.index(), termEnds.getOrDefault(entry.term(), 0L))))
+                .reduce(files.committed(), BinaryOperator.maxBy(Comparator.naturalOrder()));
     }
 
     void follow(Supplier<RaftState> state) {

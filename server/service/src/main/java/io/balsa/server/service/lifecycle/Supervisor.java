@@ -494,8 +494,6 @@ public final class Supervisor {
             }
             var running = machine.start(identity, start.initialMembers(), stores);
             log.follow(running.node()::state);
-            // Its revision files were cut back to its snapshot, and may have had the last copy.
-            running.node().trigger().recallCommit(files.committed());
             var started =
                     new Started(
                             identity,
@@ -541,6 +539,9 @@ public final class Supervisor {
             var running = requireNonNull(member);
             running.member.node().trigger().requireEntry(committed);
             if (!survey.mayConflict(running.describe(0), running.member.node().state().term())) {
+                // Its revision files were cut back to its snapshot, and may have had the last copy.
+                var known = running.log.lastCommitted(survey.committedEntries(running.identity));
+                running.member.node().trigger().recallCommit(known);
                 running.member.listenToPeers();
             }
             if (!hasAsked) {

@@ -327,6 +327,14 @@ record Survey(
                 .filter(each -> each.getCluster() == self.cluster() && !isFrom(each, self));
     }
 
+    /// Entries that the other members know to be committed, among them the last of recent terms.
+    Stream<EntryId> committedEntries(Identity self) {
+        return peersOf(self)
+                .filter(each -> lists(each, self.member().value()))
+                .flatMap(Survey::knownCommitted)
+                .map(Survey::id);
+    }
+
     /// The latest entry that a member with the same history has ever shown to be committed.
     EntryId committed(Identity self, JoinResponse own) {
         return Stream.concat(peersOf(self), earlier.stream())

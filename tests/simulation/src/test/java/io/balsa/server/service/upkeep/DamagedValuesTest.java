@@ -299,15 +299,25 @@ class DamagedValuesTest {
     }
 
     /// Its start cuts its files back to its snapshot, and the leader's snapshot replaces its log.
-    @Test
-    void aFollowerThatNeedsASnapshotKeepsTheLastCopyOfAValue() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, false", "false, true"})
+    void aFollowerThatNeedsASnapshotKeepsTheLastCopyOfAValue(
+            boolean knowsItIsCommitted, boolean termEnds) throws IOException {
         var servers = filled(3);
         var leader = members.leader(servers);
         var followers = members.followers(servers);
         var client = new StoreClient(members, leader);
         client.put(key(KEYS), value(KEYS));
-        members.advance(Duration.ofSeconds(2));
-        members.stop(followers.getFirst());
+        var index = leader.state().commitIndex();
+        members.runUntil(() -> followers.getFirst().state().log().durableIndex() >= index);
+        if (knowsItIsCommitted) {
+            members.advance(Duration.ofSeconds(2));
+        }
+        followers.getFirst().crash();
+        if (termEnds) {
+            members.restart(leader);
+            members.awaitLeader(leader);
+        }
         IntStream.range(KEYS + 1, 2 * KEYS)
                 .forEach(number -> client.put(key(number), value(number)));
         for (var other : List.of(leader, followers.getLast())) {
@@ -315,6 +325,7 @@ class DamagedValuesTest {
             damage(other, KEYS);
         }
         assertThatThrownBy(() -> get(leader, KEYS)).hasMessageContaining("cannot read");
+        members.advance(Duration.ofSeconds(2)); // The others record how far the log is committed.
 
         followers.getFirst().start();
         members.advance(Duration.ofSeconds(20));
