@@ -229,6 +229,10 @@ public final class RecoveryWorkload implements Workload {
             isWriting = false;
             cluster.members().subList(0, 2).forEach(SimulatedServer::start);
             world.runFor(ABSENCE_NANOS);
+        } else if (disaster.harms().containsValue(Harm.OLDER_COPY) && context.oneIn(3)) {
+            // The others cannot compare histories, although a leader's messages reach them.
+            cluster.cutJoinRequests(
+                    (from, _) -> isWriting && disaster.harms().get(from) != Harm.OLDER_COPY);
         }
         for (var round = 0; round < ROUNDS + QUIET_ROUNDS; round++) {
             isWriting = round < ROUNDS;
