@@ -6,6 +6,7 @@ import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.spi.LogWrite;
 import io.balsa.raft.spi.RecoveredLog;
+import io.balsa.raft.transport.Identity;
 import io.balsa.wire.v1.JoinResponse;
 
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,6 @@ final class GuardedLog implements LogStore {
     private volatile List<JoinResponse.Entry> termStarts = List.of();
 
     // Guarded by this.
-    private EntryId lastSeen = EntryId.NONE;
     private int unsyncedRecords;
     private boolean isClosed;
 
@@ -62,7 +62,9 @@ final class GuardedLog implements LogStore {
         }
         for (var start :
                 starts.subList(Math.max(0, starts.size() - TERM_STARTS_MAX), starts.size())) {
-            if (!files.hasMilestone(start.term())) {
+            if (files.hasMilestone(start.term())) {
+                note(start, 0);
+            } else {
                 log.read(start.index(), start.index(), 1).forEach(this::note);
             }
         }
@@ -89,45 +91,71 @@ final class GuardedLog implements LogStore {
         member = state;
     }
 
+    /// The recorded history, and what [#record] would add now. Never blocks.
+    JoinResponse history(Identity self, RaftState state) {
+        var entry = committed(state);
+        var history = files.history(self).setCommitted(Survey.entry(entry));
+        if (entry.index() > 0 && !files.hasMilestone(entry.term())) {
+            history.clearMilestones().addAllMilestones(files.milestonesWith(newMilestones(entry)));
+        }
+        return history.build();
+    }
+
+    /// The last durable entry that is committed.
+    private EntryId committed(RaftState state) {
+        var index = Math.min(state.commitIndex(), state.log().durableIndex());
+        var entry = index == state.lastEntry().index() ? state.lastEntry() : entryAt(index);
+        var recorded = files.committed();
+        return entry.index() > recorded.index() ? entry : recorded;
+    }
+
+    /// [EntryId#NONE] if it is before the latest terms.
+    private EntryId entryAt(long index) {
+        return termStarts.stream()
+                .filter(start -> start.getIndex() <= index)
+                .map(start -> new EntryId(start.getTerm(), index))
+                .reduce(EntryId.NONE, (_, last) -> last);
+    }
+
     /// Records how far the log is committed. Call it periodically; it blocks on the disk.
     synchronized void record() {
         var source = member;
         if (source == null || isClosed) {
             return;
         }
-        var state = source.get();
-        var index = Math.min(state.commitIndex(), state.log().durableIndex());
-        // The state has the term of its last entry only. Within its term, an entry stays.
-        var entry = index == state.lastEntry().index() ? state.lastEntry() : EntryId.NONE;
-        if (entry.index() == 0 && lastSeen.term() == state.term() && lastSeen.index() <= index) {
-            entry = lastSeen;
-        }
-        lastSeen =
-                lastSeen.term() == state.term() && lastSeen.index() > index
-                        ? lastSeen
-                        : state.lastEntry();
+        var entry = committed(source.get());
         var isNew = entry.index() > files.committed().index();
         if (isNew || unsyncedRecords > 0) {
             unsyncedRecords = isNew ? (unsyncedRecords + 1) % RECORDS_PER_SYNC : 0;
-            store(isNew ? entry : files.committed(), unsyncedRecords == 0);
+            store(entry, unsyncedRecords == 0);
         }
     }
 
     private void store(EntryId entry, boolean syncs) {
         try {
             if (!files.hasMilestone(entry.term())) {
-                // One entry of its term shows that the log before it is the committed one.
-                var starts =
-                        termStarts().stream()
-                                .filter(start -> start.getIndex() <= entry.index())
-                                .toList();
-                var isSameLog = !starts.isEmpty() && starts.getLast().getTerm() == entry.term();
-                files.addMilestones(isSameLog ? starts : List.of(Survey.entry(entry)));
+                files.addMilestones(newMilestones(entry));
             }
             files.setCommitted(entry, syncs);
         } catch (IOException failure) {
             LOG.debug("could not record the end of the log: {}", failure.getMessage());
         }
+    }
+
+    /// Where the terms up to a committed entry begin and end, if that is not recorded yet.
+    private List<JoinResponse.Entry> newMilestones(EntryId committed) {
+        // One entry of its term shows that the log before it is the committed one.
+        var starts =
+                termStarts().stream()
+                        .filter(start -> start.getIndex() <= committed.index())
+                        .toList();
+        return starts.isEmpty() || starts.getLast().getTerm() != committed.term()
+                ? List.of(Survey.entry(committed))
+                : starts.stream()
+                        .flatMap(start ->
+                                Stream.of(Survey.entry(entryAt(start.getIndex() - 1)), start))
+                        .filter(entry -> entry.getIndex() > 0)
+                        .toList();
     }
 
     /// Raises the same alarm for the entries of another member.
@@ -182,8 +210,12 @@ final class GuardedLog implements LogStore {
     }
 
     private void note(Entry entry) {
-        if (entry.id().term() > lastTerm()) {
-            var start = Survey.entry(entry.id()).toBuilder().setLeadership(entry.leadership());
+        note(entry.id(), entry.leadership());
+    }
+
+    private void note(EntryId entry, long leadership) {
+        if (entry.term() > lastTerm()) {
+            var start = Survey.entry(entry).toBuilder().setLeadership(leadership);
             var kept = termStarts.stream().skip(termStarts.size() / TERM_STARTS_MAX);
             termStarts = Stream.concat(kept, Stream.of(start.build())).toList();
         }

@@ -173,11 +173,18 @@ public final class RecoveryFiles {
     ///
     /// @param next the first known entries of that term
     synchronized void addMilestones(List<JoinResponse.Entry> next) throws IOException {
+        setMilestones(milestonesWith(next));
+    }
+
+    /// What [#addMilestones] would store. Never blocks.
+    List<JoinResponse.Entry> milestonesWith(List<JoinResponse.Entry> next) {
         var all = new ArrayList<>(milestones);
-        all.add(Survey.entry(committed));
+        if (next.isEmpty() || next.getFirst().getTerm() != committed.term()) {
+            all.add(Survey.entry(committed));
+        }
         all.addAll(next);
         all.removeIf(entry -> entry.getIndex() == 0);
-        setMilestones(all.subList(Math.max(0, all.size() - MILESTONES_MAX), all.size()));
+        return all.subList(Math.max(0, all.size() - MILESTONES_MAX), all.size());
     }
 
     synchronized void setMilestones(List<JoinResponse.Entry> all) throws IOException {

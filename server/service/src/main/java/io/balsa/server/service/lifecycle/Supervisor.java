@@ -704,7 +704,7 @@ public final class Supervisor {
             var committed = state.committed();
             var description =
                     joins.list(state.membership()).toBuilder()
-                            .mergeFrom(files.history(identity).build())
+                            .mergeFrom(log.history(identity, state))
                             .setLeaderId(leader == null ? 0 : leader.value())
                             .setIsForming(
                                     state.logTrust() == LogTrust.UNPROVEN

@@ -300,9 +300,9 @@ class DamagedValuesTest {
 
     /// Its start cuts its files back to its snapshot, and the leader's snapshot replaces its log.
     @ParameterizedTest
-    @CsvSource({"true, false", "false, false", "false, true"})
+    @CsvSource({"false, 2, false", "true, 2, false", "true, 0, false", "true, 0, true"})
     void aFollowerThatNeedsASnapshotKeepsTheLastCopyOfAValue(
-            boolean knowsItIsCommitted, boolean termEnds) throws IOException {
+            boolean crashes, int secondsAfterTheWrite, boolean termEnds) throws IOException {
         var servers = filled(3);
         var leader = members.leader(servers);
         var followers = members.followers(servers);
@@ -310,10 +310,12 @@ class DamagedValuesTest {
         client.put(key(KEYS), value(KEYS));
         var index = leader.state().commitIndex();
         members.runUntil(() -> followers.getFirst().state().log().durableIndex() >= index);
-        if (knowsItIsCommitted) {
-            members.advance(Duration.ofSeconds(2));
+        members.advance(Duration.ofSeconds(secondsAfterTheWrite));
+        if (crashes) {
+            followers.getFirst().crash();
+        } else {
+            members.stop(followers.getFirst());
         }
-        followers.getFirst().crash();
         if (termEnds) {
             members.restart(leader);
             members.awaitLeader(leader);
@@ -325,7 +327,6 @@ class DamagedValuesTest {
             damage(other, KEYS);
         }
         assertThatThrownBy(() -> get(leader, KEYS)).hasMessageContaining("cannot read");
-        members.advance(Duration.ofSeconds(2)); // The others record how far the log is committed.
 
         followers.getFirst().start();
         members.advance(Duration.ofSeconds(20));
