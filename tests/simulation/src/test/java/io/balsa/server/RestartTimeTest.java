@@ -79,13 +79,39 @@ class RestartTimeTest {
         }
         members.cluster().peers().slowDown(leader.id(), follower.id(), Duration.ZERO, 700_000);
 
-        members.await(start(follower));
+        var ready = start(follower);
+        for (var i = 0; i < 1_000 && !ready.isDone(); i++) {
+            put(leader, "b".repeat(30_000), 1);
+            members.advance(Duration.ofMillis(100));
+        }
 
+        assertThat(ready).isCompleted();
+        assertThat(leader.state().commitIndex() - follower.state().appliedIndex()).isLessThan(3);
+    }
+
+    /// The first handshakes of a new process on a busy machine take seconds.
+    @Test
+    void itWaitsForALeaderThatIsSlowToReachIt() {
+        var three = members.three();
+        var follower = members.followers(three).getFirst();
+        var leader = members.leader(three);
+        members.await(members.cluster()::isHealthy);
+        members.advance(Duration.ofSeconds(1));
+        follower.crash();
+        put(leader, "a", 5);
+        members.cluster().peers().cut(leader.id(), follower.id());
+
+        var ready = start(follower);
+        members.advance(Duration.ofSeconds(4));
+        assertThat(ready).isNotDone();
+
+        members.heal();
+        members.await(ready);
         assertThat(follower.state().appliedIndex()).isEqualTo(leader.state().commitIndex());
     }
 
     @Test
-    void withoutALeaderItWaitsForOnlyASecond() {
+    void withoutALeaderItStopsWaitingOnceItHasReplayedItsLog() {
         var three = members.three();
         put(members.leader(three), "a", 1);
         members.advance(Duration.ofSeconds(1));
@@ -93,7 +119,7 @@ class RestartTimeTest {
 
         var ready = start(three.getFirst());
         assertThat(ready).isNotDone();
-        members.advance(Duration.ofMillis(1_100));
+        members.advance(Duration.ofMillis(10_100)); // The second read sees no progress.
 
         assertThat(ready).isCompleted();
     }

@@ -1,8 +1,8 @@
 package io.balsa.server.service.member;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
-import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.RequestValidation;
@@ -78,8 +78,8 @@ import java.util.function.Supplier;
 /// it with [#shutDown].
 public final class Member implements AutoCloseable {
 
-    /// A leader reconnects to a member that has started, and sends a heartbeat, within this time.
-    private static final long LEADER_CONTACT_NANOS = SECONDS.toNanos(1);
+    /// A member that is further behind does not accept its first clients yet.
+    private static final long LAG_NANOS = MILLISECONDS.toNanos(100);
 
     private final MemberSettings settings;
     private final MemberEnvironment environment;
@@ -339,33 +339,30 @@ public final class Member implements AutoCloseable {
     }
 
     /// Completes when the member should accept connections of clients. After a restart, it first
-    /// catches up, so that clients keep using the other members instead of waiting here. It does
-    /// not wait if there seems to be no other member that serves, or once it has made no progress
-    /// for a request timeout.
+    /// catches up, so that clients keep using the other members instead of waiting here. It stops
+    /// waiting once it has made no progress for a request timeout.
     public CompletableFuture<?> readyForConnections() {
         var state = node.state();
         if (state.logTrust() != LogTrust.PROVEN || state.membership().voters().size() < 2) {
             return completedFuture(true);
         }
         var isTime = new CompletableFuture<Boolean>();
-        completeOnceCaughtUpOrStuck(isTime);
-        scheduler.schedule(
-                () -> {
-                    if (leaderPresence.isStarting()) {
-                        isTime.complete(true);
-                    }
-                },
-                LEADER_CONTACT_NANOS);
+        completeOnceCaughtUpOrStuck(isTime, Long.MAX_VALUE);
         return isTime;
     }
 
-    private void completeOnceCaughtUpOrStuck(CompletableFuture<Boolean> isTime) {
+    /// Entries arrive while a read waits, so it reads again until that is quick, or no quicker.
+    private void completeOnceCaughtUpOrStuck(CompletableFuture<Boolean> isTime, long lastNanos) {
         var before = progress();
+        var start = scheduler.nanoTime();
         var _ =
                 store.catchUp()
                         .whenComplete((_, failure) -> {
+                            var nanos = scheduler.nanoTime() - start;
                             if (failure != null && progress() > before) {
-                                completeOnceCaughtUpOrStuck(isTime);
+                                completeOnceCaughtUpOrStuck(isTime, Long.MAX_VALUE);
+                            } else if (failure == null && nanos > LAG_NANOS && nanos < lastNanos) {
+                                completeOnceCaughtUpOrStuck(isTime, nanos);
                             } else {
                                 isTime.complete(true);
                             }
