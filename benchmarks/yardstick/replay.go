@@ -178,6 +178,20 @@ func (r *replay) sample() {
 	}
 }
 
+// report shows the progress, because a replay is long.
+func (r *replay) report(server string) {
+	const windows = int(time.Minute / window)
+	for minute := 1; minute*windows < len(r.millis); minute++ {
+		time.Sleep(time.Duration(minute)*time.Minute + window - time.Since(r.begin))
+		r.lock.Lock()
+		ended := slices.Concat(r.millis[(minute-1)*windows : minute*windows]...)
+		r.lock.Unlock()
+		if len(ended) > 0 {
+			fmt.Fprintf(os.Stderr, "  %s, minute %d: %d writes have ended, p99 %.0f ms\n", server, minute, len(ended), p99(ended))
+		}
+	}
+}
+
 func diskMiB(dir string) (sum float64) {
 	filepath.Walk(dir, func(_ string, file fs.FileInfo, err error) error {
 		if err == nil {
@@ -196,7 +210,7 @@ type figure struct {
 }
 
 // runReplay returns its figures, and the p99 of the writes in each window.
-func runReplay(command string, count int, secure mutualTLS) (figures []figure, timeline []float64) {
+func runReplay(name, command string, count int, secure mutualTLS) (figures []figure, timeline []float64) {
 	r := &replay{cluster: startSecure(command+" --quota-backend-bytes=8589934592", 24000, 3, secure)}
 	defer r.stop()
 	r.client, r.slots = r.clientOfAll(), make(chan struct{}, writesInFlightMax)
@@ -216,6 +230,7 @@ func runReplay(command string, count int, secure mutualTLS) (figures []figure, t
 	tasks.Go(func() { r.pace(max(size*4/50/1000, 1.0/60), r.grantEventLease) })
 	tasks.Go(r.compact)
 	tasks.Go(r.sample)
+	tasks.Go(func() { r.report(name) })
 	server = r.disturb(server)
 	tasks.Wait()
 	r.writes.Wait()
@@ -248,8 +263,8 @@ func compareReplays(a, b string) {
 	must(err)
 	defer os.RemoveAll(dir)
 	secure := newMutualTLS(dir)
-	ofA, timelineOfA := runReplay(a, *nodeCount, secure)
-	ofB, timelineOfB := runReplay(b, cmp.Or(*nodesOfB, *nodeCount), secure)
+	ofA, timelineOfA := runReplay("Balsa", a, *nodeCount, secure)
+	ofB, timelineOfB := runReplay("etcd", b, cmp.Or(*nodesOfB, *nodeCount), secure)
 	for i, each := range ofA {
 		row("replay, "+each.name, each.value, ofB[i].value)
 	}
