@@ -2,6 +2,7 @@ package io.balsa.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.junit.jupiter.api.Test;
@@ -87,6 +88,29 @@ class RestartTimeTest {
 
         assertThat(ready).isCompleted();
         assertThat(leader.state().commitIndex() - follower.state().appliedIndex()).isLessThan(3);
+    }
+
+    @Test
+    void itFetchesNoFilesThatItHasAlthoughItIsSlowToOpenThem() {
+        var three = members.three(Map.of("internal.file_bytes", "20000"));
+        var follower = members.followers(three).getFirst();
+        var leader = members.leader(three);
+        members.await(members.cluster()::isHealthy);
+        new StoreClient(members, leader).put("a", "a".repeat(1_000_000));
+        members.advance(Duration.ofSeconds(1));
+        members.await(follower.running().member().node().trigger().snapshot());
+        follower.crash();
+        var trigger = leader.running().member().node().trigger();
+        put(leader, "b", 1);
+        trigger.purge(members.await(trigger.snapshot()).index());
+
+        var ready = start(follower);
+        follower.running().process().control().stall("apply", Duration.ofSeconds(3).toNanos());
+        members.await(ready);
+
+        var counters = follower.running().member().node().counters();
+        assertThat(counters.of(RaftCounter.SNAPSHOTS_RECEIVED_BYTES)).isBetween(1L, 500_000L);
+        assertThat(counters.of(RaftCounter.SNAPSHOTS_RESTORED_BYTES)).isPositive();
     }
 
     /// The first handshakes of a new process on a busy machine take seconds.

@@ -58,7 +58,8 @@ public interface StateFiles {
     /// Starts or resumes receiving the files that another member has offered. Only one transfer is
     /// open at a time, so partial files of any other can be deleted.
     ///
-    /// The offer belongs to a snapshot that is newer than this member's latest one.
+    /// The offer belongs to a snapshot that is newer than this member's latest one. After a start,
+    /// there is none until the state machine has tried to load its own state.
     ///
     /// @throws IOException if the offer is invalid or the disk fails
     Incoming receive(List<File> offered) throws IOException;

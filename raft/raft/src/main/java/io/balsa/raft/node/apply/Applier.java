@@ -45,6 +45,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /// The apply lane: applies committed entries to the [AppliedState], completes the futures of their
 /// proposers, and runs reads once their read index is applied. It also restores snapshots and takes
@@ -119,6 +120,8 @@ public final class Applier<R> {
     private Consumer<PeerMessage.AppliedDigest> onSpan = unused -> {};
     private volatile Runnable onRun = () -> {};
     private volatile Runnable fetchSnapshot = () -> {};
+    private volatile LongConsumer onRestoring = bytes -> {};
+    private volatile boolean isOpening;
     private final Consumer<List<PendingRequest.Read<?>>> readRunner = this::runReads;
     private long appliedCommands;
 
@@ -185,6 +188,7 @@ public final class Applier<R> {
         } else if (machine.recovers()) {
             queue.add(new Work.Open<>());
         }
+        isOpening = !queue.isEmpty();
         machine.onDamage(
                 fault -> {
                     queue.add(new Work.Rebuild<>(fault));
@@ -199,6 +203,16 @@ public final class Applier<R> {
     /// Sets how the leader is asked for its snapshot, when this member's own does not help.
     public void onUnusableSnapshot(Runnable fetchSnapshot) {
         this.fetchSnapshot = fetchSnapshot;
+    }
+
+    /// Sets what is told the number of bytes of each read from a snapshot that is being restored.
+    public void onRestoring(LongConsumer listener) {
+        onRestoring = listener;
+    }
+
+    /// True until the state machine has tried to load what was on disk at the start. Thread-safe.
+    public boolean isOpening() {
+        return isOpening;
     }
 
     /// Passes a digest of the applied entries to `listener` at the end of each span, on the apply
@@ -449,6 +463,9 @@ public final class Applier<R> {
             afterApply();
         } catch (StorageFault fault) {
             onFault(fault);
+        }
+        if (isOpening) {
+            isOpening = false;
         }
         Callbacks.clearInterrupt();
         if (!inDoubt.isEmpty() && isIntact()) {
@@ -750,13 +767,17 @@ public final class Applier<R> {
         @Override
         public int read() throws IOException {
             checkNotStopping();
-            return super.read();
+            var next = super.read();
+            onRestoring.accept(next < 0 ? 0 : 1);
+            return next;
         }
 
         @Override
         public int read(byte[] target, int offset, int length) throws IOException {
             checkNotStopping();
-            return super.read(target, offset, length);
+            var bytes = super.read(target, offset, length);
+            onRestoring.accept(Math.max(0, bytes));
+            return bytes;
         }
 
         private void checkNotStopping() throws IOException {

@@ -103,6 +103,8 @@ public final class RunningMember<R> {
         loop = new EventLoop<>(setup, restoredState, inbox, lanes, metrics);
         loopLane = environment.runtime().nonBlockingLane("loop", this::runIteration);
         applier.onRun(this::onApplied);
+        applier.onRestoring(bytes ->
+                metrics.counterRecorder().count(RaftCounter.SNAPSHOTS_RESTORED_BYTES, bytes));
         applier.onUnusableSnapshot(() -> fetchSnapshot(true));
     }
 
@@ -400,7 +402,7 @@ public final class RunningMember<R> {
             if (!isListening) {
                 return;
             }
-            if (isSnapshotOfOtherLeader(from, message)) {
+            if (isUntimelySnapshot(from, message)) {
                 metrics.counterRecorder()
                         .count(RaftCounter.MESSAGES_DROPPED); // The leader retries.
             } else if (message instanceof PeerMessage.SnapshotRequest request
@@ -428,9 +430,11 @@ public final class RunningMember<R> {
         }
 
         /// An offer of a later term would make the receiver ignore all leaders before that term.
-        private boolean isSnapshotOfOtherLeader(MemberId from, PeerMessage message) {
+        /// And a state machine that has not opened its files would fetch them all again.
+        private boolean isUntimelySnapshot(MemberId from, PeerMessage message) {
             return switch (message) {
-                case PeerMessage.SnapshotOffer offer -> !isLeader(from, offer.term());
+                case PeerMessage.SnapshotOffer offer ->
+                        !isLeader(from, offer.term()) || lanes.applier().isOpening();
                 case PeerMessage.SnapshotRequest(var term) ->
                         !isLeader(setup.member(), term)
                                 || !state().followers().containsKey(from)

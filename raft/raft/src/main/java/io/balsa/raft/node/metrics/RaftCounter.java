@@ -22,6 +22,7 @@ public enum RaftCounter {
     SNAPSHOTS_SENT("Snapshot transfers started to followers"),
     SNAPSHOTS_INSTALLED("Snapshots installed from a leader"),
     SNAPSHOTS_RECEIVED_BYTES("Size of the received parts of snapshots and of their files"),
+    SNAPSHOTS_RESTORED_BYTES("Size of what the state machine has read to restore snapshots"),
     READS_LINEARIZABLE("Linearizable reads, confirmed by a quorum"),
     READS_LEASE("Reads that the leader's lease may confirm, if lease reads are enabled"),
     READS_LOCAL("Local reads, which may be stale"),

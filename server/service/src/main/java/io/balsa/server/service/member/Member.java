@@ -369,10 +369,12 @@ public final class Member implements AutoCloseable {
                         });
     }
 
-    /// Grows while the member applies entries or receives a snapshot.
+    /// Grows while the member applies entries, or receives or restores a snapshot.
     private long progress() {
+        var counters = node.counters();
         return node.state().appliedIndex()
-                + node.counters().of(RaftCounter.SNAPSHOTS_RECEIVED_BYTES);
+                + counters.of(RaftCounter.SNAPSHOTS_RECEIVED_BYTES)
+                + counters.of(RaftCounter.SNAPSHOTS_RESTORED_BYTES);
     }
 
     /// Takes over the limits, the quota, the retention and the backup settings of `changed`. The
