@@ -120,6 +120,17 @@ class StorageBugsTest {
     }
 
     @Test
+    void findsASlowReaderThatIsCutOff() throws Exception {
+        BUGS.assertFound(
+                PlantedBug.inFile(
+                        "a backup does not wait for its client",
+                        "server/app/src/main/java/io/balsa/server/api/etcd/"
+                                + "EtcdMaintenance.java",
+                        new Change("STALL_MINUTES_MAX = 5", "STALL_MINUTES_MAX = 0")),
+                SlowReadersKeepTheirValues.class);
+    }
+
+    @Test
     void findsAnIntactFileThatStaysMarkedAsDamaged() throws Exception {
         BugSearch.in(Simulator.ONE_MEMBER)
                 .assertFound(
