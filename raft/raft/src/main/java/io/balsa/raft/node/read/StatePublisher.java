@@ -63,7 +63,10 @@ public final class StatePublisher {
 
     /// The state at the end of the latest iteration.
     public RaftState state() {
-        return at(state, applier.appliedIndex(), leaderContactAgeNanos());
+        // In this order: an older state may have entries that the applied ones have replaced.
+        var applied = applier.appliedIndex();
+        var latest = state;
+        return at(latest, Math.max(applied, latest.appliedIndex()), leaderContactAgeNanos());
     }
 
     /// The apply lane may learn of a commit before it is published.
