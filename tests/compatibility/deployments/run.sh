@@ -210,6 +210,15 @@ case_token_signed_elsewhere() {
   expect_like 200 revision
 }
 
+# Only with these can etcd restore the users.
+case_password_hashes() {
+  found http --bcrypt-cost 5
+  quietly ctl 1 user add ann:secret
+  quietly ctl 1 snapshot save "$work_dir/users.db"
+  holds 'a snapshot has a bcrypt hash' grep -qaF '$2a$05$' "$work_dir/users.db"
+  holds 'a password has at most 72 bytes' prints 'exceeds 72' ctl 1 user add "bob:$(printf %073d 0)"
+}
+
 case_learner_with_a_member_down() {
   found 'http http http'
   stop 3

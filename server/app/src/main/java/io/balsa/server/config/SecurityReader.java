@@ -8,6 +8,7 @@ import static io.balsa.server.config.Settings.AS_ETCD;
 import static io.balsa.server.config.Settings.AUTO_TLS;
 import static io.balsa.server.config.Settings.AUTO_TLS_DAYS;
 import static io.balsa.server.config.Settings.AUTO_TLS_DIR;
+import static io.balsa.server.config.Settings.BCRYPT_COST;
 import static io.balsa.server.config.Settings.CA_FILE;
 import static io.balsa.server.config.Settings.CERT_FILE;
 import static io.balsa.server.config.Settings.CIPHER_SUITES;
@@ -44,6 +45,7 @@ import io.balsa.server.process.TlsDirectory;
 import io.balsa.server.process.TlsDirectory.Port;
 import io.balsa.server.service.auth.JwtKeys;
 import io.balsa.server.service.auth.JwtKeys.Method;
+import io.balsa.server.service.auth.Passwords;
 import io.balsa.server.service.auth.RootPassword;
 import io.balsa.server.service.auth.UserTokens.TokenSettings;
 import io.balsa.tls.Pem;
@@ -131,6 +133,7 @@ final class SecurityReader {
                 secret(),
                 adminToken(),
                 rootPassword(),
+                values.get(BCRYPT_COST),
                 new TokenSettings(values.get(TOKEN_TTL), jwtKeys()));
     }
 
@@ -307,6 +310,11 @@ final class SecurityReader {
                     var password = new String(content, UTF_8).lines().findFirst().orElse("");
                     if (password.isEmpty()) {
                         throw new InvalidKeySpecException("has no password in its first line");
+                    }
+                    if (!Passwords.fits(password)) {
+                        throw new InvalidKeySpecException(
+                                "has a password of more than %d bytes"
+                                        .formatted(Passwords.BYTES_MAX));
                     }
                     return new RootPassword.Secret(password);
                 });

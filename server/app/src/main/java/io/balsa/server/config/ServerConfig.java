@@ -298,6 +298,7 @@ public record ServerConfig(
                 new MemberSettings.Access(
                         security.tokens,
                         security.rootPassword,
+                        security.bcryptCost,
                         get(Settings.ADMIN_CERT_AUTH),
                         tls == null || get(Settings.COMMON_NAME_IS_USER),
                         tls != null && tls.demandsCertificate,
@@ -499,6 +500,7 @@ public record ServerConfig(
             @Nullable SharedSecret secret,
             @Nullable TokenFile adminToken,
             RootPassword.@Nullable Secret rootPassword,
+            int bcryptCost,
             TokenSettings tokens) {
         /// Whether a member that connects with TLS must present a trusted certificate.
         public boolean hasMutualPeerTls() {

@@ -39,6 +39,7 @@ import io.balsa.server.config.ServerConfig.Peer;
 import io.balsa.server.config.ServerConfig.PeerProtocol;
 import io.balsa.server.console.ConsoleRoutes.ConsoleMode;
 import io.balsa.server.service.auth.JwtKeys;
+import io.balsa.server.service.auth.Passwords;
 import io.balsa.server.service.auth.UserTokens.TokenSettings;
 import io.balsa.server.service.backup.archive.BackupReader.RestoreTarget;
 import io.balsa.server.service.membership.Address;
@@ -801,6 +802,10 @@ public final class Settings {
                     .or(365)
                     .etcd("self-signed-cert-validity");
 
+    public static final Setting<Integer> BCRYPT_COST =
+            internal("bcrypt_cost", integer(Passwords.COST_MIN, Passwords.COST_MAX))
+                    .or(10)
+                    .etcd("bcrypt-cost");
     public static final Setting<Boolean> COMMON_NAME_IS_USER =
             internal("common_name_is_user", FLAG).or(true);
     public static final Setting<Integer> CALLS_MAX =

@@ -192,8 +192,7 @@ final class EtcdFlagTable {
                 // Authentication.
                 translated("auth-token", TEXT),
                 translated("auth-token-ttl", NUMBER),
-                // Argon2id at Balsa's cost is memory-hard, which bcrypt is at no cost.
-                ignored("bcrypt-cost", NUMBER, "passwords are hashed with Argon2id"));
+                translated("bcrypt-cost", NUMBER));
     }
 
     private static List<EtcdFlag> observability() {

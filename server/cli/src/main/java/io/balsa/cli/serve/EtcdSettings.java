@@ -271,6 +271,7 @@ final class EtcdSettings {
     // ---- Tokens ----
 
     private void tokens() {
+        putNumber(Settings.BCRYPT_COST, flags.takeNumber("bcrypt-cost", 0));
         var parts = List.of(flags.takeText("auth-token", "simple").split(",", -1));
         var options = tokenOptions(parts.subList(1, parts.size()));
         switch (parts.getFirst()) {

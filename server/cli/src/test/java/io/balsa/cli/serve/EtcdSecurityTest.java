@@ -84,7 +84,7 @@ class EtcdSecurityTest {
     @Test
     void honoursSupportedFlagsAndAcceptsThoseAlreadyMet() {
         var met =
-                " --tls-min-version=TLS1.2 --cipher-suites= --auth-token=simple --bcrypt-cost=10"
+                " --tls-min-version=TLS1.2 --cipher-suites= --auth-token=simple"
                         + " --auth-token-ttl=300 --peer-auto-tls=false";
         assertThat(settings("--cors=https://a --enable-grpc-gateway=false" + met))
                 .containsEntry("http.cors_origins", "https://a")

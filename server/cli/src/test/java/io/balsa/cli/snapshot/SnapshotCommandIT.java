@@ -79,8 +79,8 @@ class SnapshotCommandIT {
     }
 
     @Test
-    void namesAKeyWithoutItsLeaseAndAPasswordHashThatDemandsGigabytes() throws Exception {
-        var hash = "$argon2id$v=19$m=4000000,t=2,p=1$" + "A".repeat(22) + "$" + "A".repeat(43);
+    void namesAKeyWithoutItsLeaseAndAPasswordHashThatTakesDays() throws Exception {
+        var hash = "$2a$31$" + "A".repeat(53);
         var auth = AuthState.of(false, 2, List.of(new User("ann", hash, 2, Set.of())), List.of());
         var orphan = KeyValue.created(Bytes.of("orphan"), Bytes.EMPTY, 2, 0, 7);
         var file = save(new Content(orphan, auth));

@@ -38,9 +38,6 @@ import java.util.stream.LongStream;
 
 /// The members of one cluster, their clients, and the networks between them.
 public final class SimulatedCluster {
-    /// Hashing is not what the simulation tests.
-    private static final Passwords.Cost PASSWORD_COST = new Passwords.Cost(8, 1);
-
     private static final double JOIN_LOSS_RATE = 0.02;
 
     private final World world;
@@ -60,7 +57,7 @@ public final class SimulatedCluster {
     private SessionLimits sessionLimits = SessionLimits.DEFAULT;
     private int revokeKeysMax = KvStore.REVOKE_KEYS_MAX;
     private ToIntFunction<MemberId> recentChangesMax = _ -> StoreOptions.DEFAULT.recentChangesMax();
-    private Tuning tuning = Tuning.DEFAULT.withPasswordCost(PASSWORD_COST);
+    private Tuning tuning = Tuning.DEFAULT;
     private Function<SimulatedServer, AuditSink> auditSinks = _ -> AuditSink.logger();
     private BiPredicate<SimulatedServer, SimulatedServer> isCut = (_, _) -> false;
     private Predicate<SimulatedServer> isInDns = member -> !member.isSwitchedOff();
@@ -109,6 +106,7 @@ public final class SimulatedCluster {
         settings.put("node.listen_addr", peerAddress(id));
         settings.put("node.data_dir", "data");
         settings.put("http.listen_addr", clientAddress(id));
+        settings.put("internal.bcrypt_cost", Integer.toString(Passwords.COST_MIN));
         settings.put("cluster.bootstrap", Boolean.toString(id == 1));
         settings.put("cluster.join", Boolean.toString(id > size));
         if (!peers.isEmpty()) {

@@ -324,13 +324,8 @@ class EveryLimitIT {
         return ShellCommand.run("%s %d GC.class_histogram".formatted(jcmd, member.pid()));
     }
 
-    /// Without the memory of a password hash, which comes and goes.
     private static long liveBytes(String histogram) {
-        var blocks =
-                Pattern.compile("(\\d+) +\\d+ +\\S+Argon2BytesGenerator\\$Block\\b")
-                        .matcher(histogram);
-        var total = Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1));
-        return total - (blocks.find() ? Long.parseLong(blocks.group(1)) * 1_056 : 0);
+        return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1));
     }
 
     /// The bytes in use of the parts of the heap that match a regular expression. The anonymous

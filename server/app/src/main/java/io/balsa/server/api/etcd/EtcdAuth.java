@@ -90,7 +90,10 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
             Status.INVALID_ARGUMENT.withDescription("etcdserver: permission not given");
     private static final Status BAD_HASH =
             Status.INVALID_ARGUMENT.withDescription(
-                    "balsa: hashedPassword is not a bcrypt or Argon2id hash in Base64");
+                    "balsa: hashedPassword must be a bcrypt hash in Base64, with a cost of at most "
+                            + Passwords.COST_MAX);
+    private static final Status LONG_PASSWORD =
+            Status.UNKNOWN.withDescription("bcrypt: password length exceeds 72 bytes");
 
     public BindableService bind(Pipeline pipeline) {
         return new GrpcService(pipeline, AuthGrpc.getServiceDescriptor(), EtcdErrors::of)
@@ -195,6 +198,9 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
             throws StatusException {
         if (!hashed.isEmpty()) {
             return change(change.apply(decodeHash(hashed)));
+        }
+        if (password != null && !Passwords.fits(password)) {
+            throw LONG_PASSWORD.asException();
         }
         var withoutPassword = change(change.apply(""));
         return password == null

@@ -10,14 +10,11 @@ import io.balsa.server.service.admission.Requester;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.runtime.ServiceRuntime;
 
-import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
-import org.bouncycastle.crypto.params.Argon2Parameters;
 import org.jspecify.annotations.Nullable;
 
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -31,11 +28,12 @@ import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Hashes and verifies passwords with Argon2id (RFC 9106). Thread-safe.
+/// Hashes and verifies passwords with bcrypt, as etcd does, so that each can use the other's
+/// snapshots. Thread-safe.
 ///
-/// A hash takes tens of milliseconds and 7 MiB, which is what slows down guessing. A single thread
-/// computes the hashes. Client networks share it round-robin, and a network that sends a wrong
-/// password is paused.
+/// A hash takes tens of milliseconds, which is what slows down guessing. A single thread computes
+/// the hashes. Client networks share it round-robin, and a network that sends a wrong password is
+/// paused.
 ///
 /// Many clients log in again for every stream, and must not queue behind a brute-force attack. So
 /// verified passwords are cached and accepted immediately. But that fast path would also tell an
@@ -43,6 +41,14 @@ import javax.crypto.spec.SecretKeySpec;
 /// miss therefore disables the fast path for that user name for a while. Attempts during that time
 /// wait in a separate queue with a longer pause, and do not delay other users of their network.
 public final class Passwords {
+    /// What bcrypt can take of a password, in UTF-8.
+    public static final int BYTES_MAX = 72;
+
+    public static final int COST_MIN = 4;
+
+    /// With a higher cost, each login would take many seconds.
+    public static final int COST_MAX = 17;
+
     /// The pause of a network after a wrong password.
     private static final long PAUSE_NANOS = MILLISECONDS.toNanos(200);
 
@@ -53,34 +59,21 @@ public final class Passwords {
     /// Longer passwords are not digested on the caller's thread.
     private static final int FAST_PATH_CHARACTERS_MAX = 1_024;
 
-    private static final int SPARE_BLOCKS = 8;
-
-    private static final int HASH_BYTES = 32;
+    private static final int KEY_BYTES = 32;
     private static final int SALT_BYTES = 16;
     private static final String DIGEST = "HmacSHA256";
 
     /// The size of the LRU cache of verified passwords.
     private static final int KNOWN_MAX = 10_000;
 
-    /// The prefix of etcd's bcrypt hashes.
-    private static final String BCRYPT = "$2";
-
-    /// A hash records its parameters: variant, version, memory in KiB, iterations, parallelism,
-    /// salt and hash. So the [Cost] can change.
-    private static final Pattern HASH =
-            Pattern.compile(
-                    "\\$argon2id\\$v=19\\$m=([1-9]\\d{0,8}),t=([1-9]\\d{0,8}),p=1"
-                            + "\\$([+/A-Za-z0-9]{22})\\$([+/A-Za-z0-9]{43})");
+    /// The version, the cost, and then the salt with the hash.
+    private static final Pattern HASH = Pattern.compile("\\$2[aby]\\$(\\d\\d)\\$[./A-Za-z0-9]{53}");
 
     private final RandomGenerator random;
-    private final Cost cost;
+    private final int cost;
 
     /// The HMAC key for cached passwords. Neither it nor the digests leave this process.
     private final SecretKeySpec key;
-
-    /// Argon2's working memory, reused while its thread lives. Garbage of that size would keep the
-    /// collector busy.
-    private final ThreadLocal<Argon2BytesGenerator.BlockPool> memory;
 
     /// The digests of verified passwords, by password hash.
     private final Map<String, byte[]> verified = Collections.synchronizedMap(recentlyUsed());
@@ -93,22 +86,13 @@ public final class Passwords {
     private final FairQueue queue;
     private final Scheduler timer;
 
-    /// Argon2's parameters for new hashes.
-    public record Cost(int memoryKib, int iterations) {
-        /// Of the five equally strong settings in OWASP's Password Storage Cheat Sheet, the one
-        /// with the least memory.
-        public static final Cost DEFAULT = new Cost(7 << 10, 5);
-    }
-
+    /// @param cost of new hashes. One more takes twice as long
     /// @param waitingMax how many passwords a network may have queued
     /// @param timeoutNanos how long a password may be queued
-    public Passwords(ServiceRuntime runtime, Cost cost, int waitingMax, long timeoutNanos) {
+    public Passwords(ServiceRuntime runtime, int cost, int waitingMax, long timeoutNanos) {
         this.random = runtime.random();
         this.cost = cost;
-        this.key = new SecretKeySpec(randomBytes(HASH_BYTES), DIGEST);
-        this.memory =
-                ThreadLocal.withInitial(() ->
-                        new Argon2BytesGenerator.FixedBlockPool(cost.memoryKib + SPARE_BLOCKS));
+        this.key = new SecretKeySpec(randomBytes(KEY_BYTES), DIGEST);
         this.thread = runtime.pool("passwords-", 1);
         this.timer = runtime.scheduler();
         var limits = new FairQueue.Limits(1, 1, waitingMax, timeoutNanos);
@@ -124,31 +108,26 @@ public final class Passwords {
         };
     }
 
-    /// Whether `text` is a hash as etcd or Balsa creates them. An Argon2 hash must not exceed the
-    /// default cost, because every login would take that much memory.
+    /// Whether `text` is a bcrypt hash that is not too costly to check.
     public static boolean isHash(String text) {
         var parts = HASH.matcher(text);
-        return parts.matches()
-                ? Integer.parseInt(parts.group(1)) <= Cost.DEFAULT.memoryKib
-                        && Integer.parseInt(parts.group(2)) <= Cost.DEFAULT.iterations
-                : text.matches("\\$2[aby]\\$\\d\\d\\$[./A-Za-z0-9]{53}");
+        var cost = parts.matches() ? Integer.parseInt(parts.group(1)) : 0;
+        return cost >= COST_MIN && cost <= COST_MAX;
     }
 
-    /// The hash of a new password.
+    /// Whether all of `password` would count.
+    public static boolean fits(String password) {
+        return password.length() <= BYTES_MAX && password.getBytes(UTF_8).length <= BYTES_MAX;
+    }
+
+    /// The hash of a new password, which [#fits].
     public CompletableFuture<String> hash(Requester client, String password) {
         return enqueue(client, () -> newHash(password), _ -> 0);
     }
 
     private String newHash(String password) {
-        var salt = randomBytes(SALT_BYTES);
-        var hash = argon2(password, salt, cost.memoryKib, cost.iterations);
-        var text = Base64.getEncoder().withoutPadding();
-        return "$argon2id$v=19$m=%d,t=%d,p=1$%s$%s"
-                .formatted(
-                        cost.memoryKib,
-                        cost.iterations,
-                        text.encodeToString(salt),
-                        text.encodeToString(hash));
+        return OpenBSDBCrypt.generate(
+                "2a", password.getBytes(UTF_8), randomBytes(SALT_BYTES), cost);
     }
 
     /// Verifies a password. Fails with a [io.balsa.server.service.request.RequestFailure] if the
@@ -222,21 +201,11 @@ public final class Passwords {
     }
 
     private boolean matches(String password, String hash) {
-        if (hash.startsWith(BCRYPT)) {
-            return OpenBSDBCrypt.checkPassword(hash, password.toCharArray());
+        if (isHash(hash)) {
+            return OpenBSDBCrypt.checkPassword(hash, password.getBytes(UTF_8));
         }
-        var parts = HASH.matcher(hash);
-        if (!parts.matches()) {
-            var _ = argon2(password, new byte[SALT_BYTES], cost.memoryKib, cost.iterations);
-            return false;
-        }
-        var found =
-                argon2(
-                        password,
-                        Base64.getDecoder().decode(parts.group(3)),
-                        Integer.parseInt(parts.group(1)),
-                        Integer.parseInt(parts.group(2)));
-        return MessageDigest.isEqual(found, Base64.getDecoder().decode(parts.group(4)));
+        var _ = newHash(password);
+        return false;
     }
 
     private byte[] randomBytes(int count) {
@@ -253,21 +222,6 @@ public final class Passwords {
         } catch (GeneralSecurityException missing) {
             throw new IllegalStateException("every JVM provides " + DIGEST, missing);
         }
-    }
-
-    private byte[] argon2(String password, byte[] salt, int memoryKib, int iterations) {
-        var generator = new Argon2BytesGenerator();
-        generator.init(
-                new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
-                        .withSalt(salt)
-                        .withMemoryAsKB(memoryKib)
-                        .withIterations(iterations)
-                        .withParallelism(1)
-                        .withBlockPool(memory.get())
-                        .build());
-        var hash = new byte[HASH_BYTES];
-        generator.generateBytes(password.getBytes(UTF_8), hash);
-        return hash;
     }
 
     /// How many networks have a password queued or are paused.

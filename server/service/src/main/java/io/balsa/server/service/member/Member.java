@@ -149,7 +149,7 @@ public final class Member implements AutoCloseable {
         var passwords =
                 new Passwords(
                         runtime,
-                        tuning.passwordCost(),
+                        settings.access().bcryptCost(),
                         tuning.queuedLoginsMax(),
                         deadlines.timeoutNanos());
         this.login = new Login(store, passwords, tokens, runtime.random());

@@ -3,7 +3,6 @@ package io.balsa.server.service.member;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.server.service.auth.Passwords;
 import io.balsa.server.service.backup.archive.Archive;
 import io.balsa.server.service.health.DiskProbe;
 import io.balsa.server.service.pipeline.AuditSink;
@@ -39,19 +38,13 @@ public record MemberEnvironment(
     /// @param backupObjectBytes the size at which an object of the continuous backup is full
     /// @param compactionPeriodNanos how often a retention by revisions is enforced, as in etcd
     public record Tuning(
-            Passwords.Cost passwordCost,
             int queuedLoginsMax,
             long baseTimeoutNanos,
             int backupObjectBytes,
             long compactionPeriodNanos) {
         /// The values of a real member.
         public static final Tuning DEFAULT =
-                new Tuning(
-                        Passwords.Cost.DEFAULT,
-                        1_000,
-                        SECONDS.toNanos(5),
-                        4 << 20,
-                        MINUTES.toNanos(5));
+                new Tuning(1_000, SECONDS.toNanos(5), 4 << 20, MINUTES.toNanos(5));
 
         /// The defaults, with backup objects of which a few fit the heap's spare room.
         public static Tuning forHeap(long bytes) {
@@ -59,33 +52,20 @@ public record MemberEnvironment(
                     (int) Math.min(DEFAULT.backupObjectBytes, bytes / 64));
         }
 
-        public Tuning withPasswordCost(Passwords.Cost cost) {
-            return new Tuning(
-                    cost,
-                    queuedLoginsMax,
-                    baseTimeoutNanos,
-                    backupObjectBytes,
-                    compactionPeriodNanos);
-        }
-
         public Tuning withQueuedLoginsMax(int max) {
-            return new Tuning(
-                    passwordCost, max, baseTimeoutNanos, backupObjectBytes, compactionPeriodNanos);
+            return new Tuning(max, baseTimeoutNanos, backupObjectBytes, compactionPeriodNanos);
         }
 
         public Tuning withBaseTimeoutNanos(long nanos) {
-            return new Tuning(
-                    passwordCost, queuedLoginsMax, nanos, backupObjectBytes, compactionPeriodNanos);
+            return new Tuning(queuedLoginsMax, nanos, backupObjectBytes, compactionPeriodNanos);
         }
 
         public Tuning withBackupObjectBytes(int bytes) {
-            return new Tuning(
-                    passwordCost, queuedLoginsMax, baseTimeoutNanos, bytes, compactionPeriodNanos);
+            return new Tuning(queuedLoginsMax, baseTimeoutNanos, bytes, compactionPeriodNanos);
         }
 
         public Tuning withCompactionPeriodNanos(long nanos) {
-            return new Tuning(
-                    passwordCost, queuedLoginsMax, baseTimeoutNanos, backupObjectBytes, nanos);
+            return new Tuning(queuedLoginsMax, baseTimeoutNanos, backupObjectBytes, nanos);
         }
     }
 }

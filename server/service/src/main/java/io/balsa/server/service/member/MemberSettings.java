@@ -41,6 +41,7 @@ public record MemberSettings(
     public record Access(
             TokenSettings tokens,
             RootPassword.@Nullable Secret rootPassword,
+            int bcryptCost,
             boolean adminCertificates,
             boolean commonNameIsUser,
             boolean requiresClientCertificates,

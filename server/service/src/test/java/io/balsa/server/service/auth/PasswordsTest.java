@@ -17,8 +17,7 @@ class PasswordsTest {
 
     private final AtomicLong now = new AtomicLong();
     private final TestRuntime runtime = new TestRuntime(now::get);
-    private final Passwords passwords =
-            new Passwords(runtime, Passwords.Cost.DEFAULT, 1_000, Long.MAX_VALUE);
+    private final Passwords passwords = new Passwords(runtime, 10, 1_000, Long.MAX_VALUE);
     private final Requester here = new Requester("here", 1, new Cancellation());
 
     @AfterEach
@@ -39,8 +38,8 @@ class PasswordsTest {
         assertThat(passwords.check(here, "root", "Secret", others).join()).isFalse();
         assertThat(Passwords.isHash(others)).isTrue();
         assertThat(Passwords.isHash(hash)).isTrue();
-        assertThat(Passwords.isHash(hash.replaceFirst("m=\\d+", "m=999999"))).isFalse();
-        assertThat(Passwords.isHash(hash.replaceFirst("t=\\d+", "t=6"))).isFalse();
+        assertThat(hash).startsWith("$2a$10$");
+        assertThat(Passwords.isHash(hash.replace("$10$", "$31$"))).isFalse();
         assertThat(Passwords.isHash(hash + "A")).isFalse();
     }
 

@@ -33,15 +33,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 
 /// The content of a store for a member of a new cluster, as if the first log entry had created it.
 /// Members that are filled with the same content start alike.
 public final class RestoredStore {
     private static final EntryId FIRST = new EntryId(1, 1);
-
-    /// With a higher cost, bcrypt takes many seconds for each login.
-    private static final Pattern COSTLY_BCRYPT = Pattern.compile("\\$2.\\$(1[89]|[2-9]\\d)\\$.*");
 
     private static final int KEYS_NAMED_MAX = 20;
 
@@ -142,8 +138,7 @@ public final class RestoredStore {
         var users = new ArrayList<User>();
         for (var user : auth.users().values()) {
             var hash = user.passwordHash();
-            if (hash.isEmpty()
-                    || (Passwords.isHash(hash) && !COSTLY_BCRYPT.matcher(hash).matches())) {
+            if (hash.isEmpty() || Passwords.isHash(hash)) {
                 users.add(user);
             } else {
                 flaws.add(
