@@ -137,7 +137,7 @@ final class JwtTokens implements UserTokens {
             return null;
         }
         var user = state.users().get(claims.name);
-        return user != null && claims.isCurrent(user)
+        return user != null && claims.revision <= state.revision() && claims.isCurrent(user)
                 ? new Principal.User(user.name(), user.passwordRevision())
                 : null;
     }

@@ -111,6 +111,15 @@ class JwtTokensTest {
         assertThat(root.isAccepted(server, token)).isFalse();
     }
 
+    /// No change of the password would revoke it.
+    @Test
+    void aTokenOfAFutureRevisionIsInvalid() throws Exception {
+        var server = members.alone(symmetric());
+        root.enable(server);
+
+        assertThat(root.isAccepted(server, issue(9_999, Algorithm.HMAC256(SECRET)))).isFalse();
+    }
+
     @Test
     void aNewPasswordRevokesItsOwnTokensAndThoseOfOtherIssuers() throws Exception {
         var server = members.alone(symmetric());
@@ -135,9 +144,9 @@ class JwtTokensTest {
         var genuine = JwtKeys.of(JwtKeys.Method.ES256, keys.getPublic(), keys.getPrivate());
         var confused = Algorithm.HMAC256(Files.readAllBytes(publicKey));
 
-        assertThat(root.isAccepted(server, issue(9, genuine.algorithm()))).isTrue();
-        assertThat(root.isAccepted(server, issue(9, confused))).isFalse();
-        assertThat(root.isAccepted(server, issue(9, Algorithm.none()))).isFalse();
+        assertThat(root.isAccepted(server, issue(4, genuine.algorithm()))).isTrue();
+        assertThat(root.isAccepted(server, issue(4, confused))).isFalse();
+        assertThat(root.isAccepted(server, issue(4, Algorithm.none()))).isFalse();
         assertThat(root.isAccepted(server, "..")).isFalse();
         assertThatThrownBy(() -> root.logIn(server))
                 .hasMessage("UNKNOWN: auth: token signing attempted with verify-only key");
@@ -150,7 +159,7 @@ class JwtTokensTest {
                 members.alone(settings(JwtKeys.Method.ES256, PRIVATE_KEY, pem(keys.getPrivate())));
         root.enable(server);
         var known = root.logIn(server);
-        var unseen = issue(9, signer(keys));
+        var unseen = issue(4, signer(keys));
 
         sendForgeries(server, signer(generate(JwtKeys.Method.ES256)));
 
@@ -168,7 +177,7 @@ class JwtTokensTest {
 
         sendForgeries(server, Algorithm.HMAC256("?"));
 
-        assertThat(root.isAccepted(server, issue(9, Algorithm.HMAC256(SECRET)))).isTrue();
+        assertThat(root.isAccepted(server, issue(4, Algorithm.HMAC256(SECRET)))).isTrue();
     }
 
     @Test
