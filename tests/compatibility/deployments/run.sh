@@ -174,7 +174,11 @@ upgrade() {
 case_websocket() {
   found http
   holds 'a watch is upgraded' prints '^HTTP/1.1 101' upgrade
-  [ -n "${ETCD:-}" ] || holds 'but not for another origin' prints '^HTTP/1.1 403' upgrade --header 'Origin: http://example.com'
+  holds "also for a program that names the server as its origin" prints '^HTTP/1.1 101' \
+    upgrade --header 'Host: etcd.apisix' --header 'Origin: http://etcd.apisix' --header 'User-Agent:'
+  [ -n "${ETCD:-}" ] || holds 'but not for such a page' prints '^HTTP/1.1 421' \
+    upgrade --header 'Host: etcd.apisix' --header 'Origin: http://etcd.apisix' --user-agent Mozilla/5.0
+  [ -n "${ETCD:-}" ] || holds 'nor for another origin' prints '^HTTP/1.1 403' upgrade --header 'Origin: http://example.com'
 }
 
 case_certificate_without_a_subject() {

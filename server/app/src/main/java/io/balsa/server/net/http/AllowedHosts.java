@@ -53,10 +53,14 @@ public record AllowedHosts(
     }
 
     /// A browser names its page's origin unless the method is `GET` or `HEAD` (Fetch Standard
-    /// §3.2). With these methods, a page cannot be told from a program.
+    /// §3.2). With these methods, a page cannot be told from a program. Some WebSocket libraries
+    /// name the server as their origin. But they send no `User-Agent`, which a page cannot leave
+    /// out.
     private boolean isHarmless(HttpRequest request) {
         var isRead = request.method() == HttpMethod.GET; // Also for HEAD.
-        return request.header("origin").isEmpty()
+        var isLibrary =
+                request.header("upgrade").isPresent() && request.header("user-agent").isEmpty();
+        return (isLibrary || request.header("origin").isEmpty())
                 && (!isRead || isExempt.test(request.target().path()));
     }
 
