@@ -250,6 +250,13 @@ case_lenient_json() {
   expect 200 ''
 }
 
+case_plain_json() {
+  found http
+  quietly ctl 1 role add 'a=<b>&\u003d'
+  request 1 /v3/auth/role/list --data '{}'
+  holds 'names are not escaped for HTML' grep -qF '"a=<b>&\\u003d"' <<<"$response"
+}
+
 case_new_certificate() {
   local scheme=https client_flags=(--cacert "$work_dir/ca.pem")
   cp "$work_dir/member.pem" "$work_dir/served.pem"

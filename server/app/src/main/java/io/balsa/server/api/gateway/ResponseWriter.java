@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 
 /// Writes the responses of a gRPC method as JSON. As in etcd, field names are those of the .proto
 /// files, and default values are omitted.
@@ -31,6 +32,9 @@ record ResponseWriter<A>(MethodDescriptor<?, A> method, Descriptor type) {
 
     private static final JsonFormat.Printer JSON =
             JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
+
+    /// An escaped backslash, or one of `&'<=>`, which the printer escapes and etcd does not.
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:\\\\|u00(2[67]|3[cde]))");
 
     /// @throws IllegalArgumentException if the responses are not protobuf messages
     static <A> ResponseWriter<A> of(MethodDescriptor<?, A> method) {
@@ -55,10 +59,21 @@ record ResponseWriter<A>(MethodDescriptor<?, A> method, Descriptor type) {
 
     static String print(Message message) {
         try {
-            return JSON.print(message);
+            return withoutHtmlEscapes(JSON.print(message));
         } catch (InvalidProtocolBufferException impossible) {
             throw new UncheckedIOException(impossible);
         }
+    }
+
+    private static String withoutHtmlEscapes(String json) {
+        return json.indexOf('\\') < 0
+                ? json
+                : ESCAPE.matcher(json)
+                        .replaceAll(escape ->
+                                escape.group(1) == null
+                                        ? "$0"
+                                        : Character.toString(
+                                                Integer.parseInt(escape.group(1), 16)));
     }
 
     /// The bytes that gRPC would send.
