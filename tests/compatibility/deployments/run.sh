@@ -231,6 +231,13 @@ case_learner_with_a_member_down() {
   holds 'no learner is added' prints 'unhealthy cluster' ctl 1 member add m4 --learner --peer-urls "http://$host:1"
 }
 
+case_leases_without_a_quorum() {
+  found 'http http'
+  quietly ctl 1 lease grant 600
+  stop 2
+  await 'they are listed' prints 'found 1 leases' ctl 1 lease list --command-timeout 1s
+}
+
 case_replacing_all_keys() {
   found http
   quietly ctl 1 put old x

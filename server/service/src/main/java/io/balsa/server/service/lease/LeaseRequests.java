@@ -223,7 +223,12 @@ public final class LeaseRequests {
     public Request<Found<@Nullable Status>> status(long id, boolean withKeys) {
         var requirement = withKeys ? toListKeys(id) : PermissionCheck.USER;
         var keysMax = withKeys ? Status.SMALL_KEYS_MAX + 1 : 0;
-        return Request.of(call -> find(call, requirement, replica -> status(replica, id, keysMax)));
+        return Request.of(call ->
+                find(
+                        call,
+                        requirement,
+                        replica -> status(replica, id, keysMax),
+                        Consistency.LINEARIZABLE));
     }
 
     /// All keys of a lease, as a [RangeResult] without values and revisions.
@@ -266,13 +271,16 @@ public final class LeaseRequests {
         return new RangeResult(0, keys, false, keys.size());
     }
 
-    /// The ids of all leases, in order of expiry.
+    /// The ids of all leases, in order of expiry. As in etcd, it needs no leader, and may then be
+    /// stale.
     public Request<Found<List<Long>>> list() {
         return Request.of(this::list).requiring(TO_LIST);
     }
 
     private CompletableFuture<Found<List<Long>>> list(CallerContext caller) {
-        return find(caller, TO_LIST, _ -> clock)
+        var consistency =
+                store.state().leader() == null ? Consistency.LOCAL : Consistency.LINEARIZABLE;
+        return find(caller, TO_LIST, _ -> clock, consistency)
                 .thenCompose(found ->
                         caller.compute(
                                 () -> new Found<>(found.term(), found.revision(), clock.ids())));
@@ -324,14 +332,17 @@ public final class LeaseRequests {
     }
 
     private <T extends @Nullable Object> CompletableFuture<Found<T>> find(
-            CallerContext caller, PermissionCheck requirement, Function<KvStore, T> reader) {
+            CallerContext caller,
+            PermissionCheck requirement,
+            Function<KvStore, T> reader,
+            Consistency consistency) {
         return store.query(
                 caller,
                 requirement,
                 replica ->
                         new Found<>(
                                 store.state().term(), replica.revision(), reader.apply(replica)),
-                Consistency.LINEARIZABLE);
+                consistency);
     }
 
     /// Keeps one user from exhausting the leases that users may have. Thread-safe.
