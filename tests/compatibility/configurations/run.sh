@@ -9,7 +9,7 @@
 # that contains {n} is started three times. 127.0.0.N stands for a member's loopback address, 127.0.1.N for its machine's.
 #
 # The configurations keep etcd's ports, so the script runs in a network namespace of its own if it can. Needs Linux,
-# etcdctl, etcdutl and openssl.
+# curl, etcdctl, etcdutl and openssl.
 # ETCD names a real etcd to start instead, which checks the configurations themselves.
 set -uo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
@@ -117,18 +117,63 @@ listed() {
 
 # --- traffic
 
-# What these programs do: guarded writes with a lease, lists, and a watch that their client resumes.
+# json PATH BODY
+json() {
+  curl --silent --fail --max-time 5 --noproxy '*' --insecure --cert "$pki/member.crt" --key "$pki/member.key" \
+    --data "$2" "${endpoints[RANDOM % ${#numbers[@]} + 1]}/v3/$1"
+}
+
+# Two pages of a list, at one revision.
+list_in_pages() {
+  local revision
+  revision=$(ctl "$all" get --prefix --limit 1 key/ --write-out fields | sed -n 's/^"Revision" : //p')
+  [ -n "$revision" ] && quietly ctl "$all" get --rev "$revision" --limit 10 key/10001 key0
+}
+
+# The revision of the last event that the watch has seen.
+last_seen() {
+  ctl "$all" get "$(grep ^key/ "$work_dir/events" | tail -n 1)" --write-out fields | sed -n 's/^"ModRevision" : //p' | grep .
+}
+
+# A member without a leader ends the watch, which a program then creates again.
+watch_keys() {
+  local seen=0 options=()
+  [[ $all != https:* ]] || options=("${tls[@]}")
+  trap 'kill $!; exit' TERM
+  while :; do
+    etcdctl --endpoints "$all" "${options[@]}" watch --prefix --rev $((seen + 1)) key/ >>"$work_dir/events" 2>&1 &
+    wait $!
+    tail -n 2 "$work_dir/events" | grep -q 'no leader' || return
+    until seen=$(last_seen); do sleep 0.2; done
+  done
+}
+
+compact() {
+  quietly ctl "$all" compact "$(last_seen)"
+}
+
+# What the program of this configuration does besides the common traffic.
+use_as_its_program() {
+  case $name in
+    apisix-*) json kv/range '{"key":"a2V5Lw==","range_end":"a2V5MA=="}' | grep -q '"kvs"' ;;
+    autobase-*) json lease/keepalive "{\"ID\":\"$((16#$lease))\"}" | grep -q '"TTL":"3600"' ;; # Patroni
+    vitess-*) quietly ctl "$all" lock --ttl 5 shard true ;;
+    hard-way-* | k0s | kube* | openshift-* | rke2 | talos) list_in_pages && compact ;;
+    *) list_in_pages && quietly ctl "$all" lease keep-alive --once "$lease" ;;
+  esac
+}
+
+# What all these programs do: guarded writes with a lease, and a watch that their client resumes.
 start_traffic() {
-  local lease
   lease=$(ctl "$all" lease grant 3600 | cut -d ' ' -f 2)
   : >"$work_dir/acknowledged"
-  # shellcheck disable=SC2046
-  etcdctl --endpoints "$all" $([[ $all != https:* ]] || echo "${tls[@]}") watch --prefix --rev 1 key/ >"$work_dir/events" 2>&1 &
+  : >"$work_dir/events"
+  watch_keys &
   pids[watcher]=$!
   for ((n = 10000; ; n++)); do
     printf 'mod("key/%s") = "0"\n\nput key/%s v --lease %s\n\n\n' $n $n "$lease" | ctl "$all" txn | grep -q SUCCESS &&
       echo "key/$n" >>"$work_dir/acknowledged"
-    quietly ctl "$all" get --prefix --limit 10 key/
+    use_as_its_program
     sleep 0.2
   done &
   pids[writer]=$!
@@ -140,6 +185,7 @@ has_written() {
 
 await_traffic() {
   await 'the traffic goes on' has_written $(($(wc -l <"$work_dir/acknowledged") + 1))
+  await "the program's requests succeed" use_as_its_program
 }
 
 stored_keys() {
@@ -179,12 +225,18 @@ add() {
   change "$1" initial-cluster "$(sed -n 's/^ETCD_INITIAL_CLUSTER="\(.*\)"/\1/p' "$work_dir/added")"
   change "$1" initial-cluster-state existing
   start_member "$1"
+  [ "${#numbers[@]}" -gt 1 ] || await "member $1 is promoted" is_promoted "$4"
   await_member "$1"
   await "member $1 has started" has_no_unstarted_member "$4"
 }
 
+# A single etcd would lose its quorum to a second voter, and end the watch.
 add_through() {
-  ctl "$1" member add "$2" --peer-urls "$3" >"$work_dir/added"
+  ctl "$1" member add "$2" --peer-urls "$3" --learner="$([ "${#numbers[@]}" = 1 ] && echo true || echo false)" >"$work_dir/added"
+}
+
+is_promoted() {
+  quietly ctl "$1" member promote "$(listed "$1" 'true$' '$1')"
 }
 
 has_no_unstarted_member() {
