@@ -51,6 +51,7 @@ configure() {
   [ ! -e "$here/$name.yml" ] || fill "$here/$name.yml" "$directory" "$1" >"$directory/etcd.yml"
   fill "$here/$name.conf" "$directory" "$1" | grep -v '^-' >"$directory/variables"
   fill "$here/$name.conf" "$directory" "$1" | grep '^-' | tr ' ' '\n' >"$directory/arguments"
+  [ -z "${ETCD:-}" ] || sed -i '/^--experimental-/d' "$directory/arguments" # etcd 3.7 has none of these.
 }
 
 # Changes a flag, wherever the configuration has it: change N FLAG VALUE
