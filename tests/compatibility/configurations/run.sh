@@ -10,7 +10,7 @@
 #
 # The configurations keep etcd's ports, so the script runs in a network namespace of its own if it can. Needs Linux,
 # curl, etcdctl, etcdutl and openssl.
-# ETCD names a real etcd to start instead, which checks the configurations themselves.
+# ETCD names a real etcd to start instead, which checks the configurations themselves. etcd 3.7 refuses rhel-systemd.
 set -uo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 
