@@ -12,6 +12,7 @@ import io.balsa.raft.model.MembershipEntry;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -183,6 +184,21 @@ final class CoreState {
     /// Whether this member's disk accepts writes.
     boolean canWrite() {
         return disk == DiskState.WRITABLE;
+    }
+
+    /// Whether a crash would preserve the term and the vote.
+    boolean isBallotDurable() {
+        return ballot.hasSameTermAndVote(durability.ballot());
+    }
+
+    /// Whether committed entries are applied before this member's disk has them. A full disk would
+    /// have no room for their effects either. A sole voter commits only what is on its disk, except
+    /// in a forced recovery.
+    boolean runsAhead() {
+        return config.runsAhead()
+                && disk != DiskState.FULL
+                && !installation.isInProgress()
+                && !membership().isQuorum(List.of(self()));
     }
 
     void set(DiskState disk) {

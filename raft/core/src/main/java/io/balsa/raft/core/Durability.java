@@ -31,6 +31,11 @@ final class Durability {
         return ballot;
     }
 
+    /// Whether a write is in progress.
+    boolean isBusy() {
+        return !inProgress.isEmpty();
+    }
+
     /// Registers a write of the current state, and returns its sequence number.
     long begin(Ballot ballot, long lastIndex) {
         inProgress.add(new Write(++lastSequence, ballot, lastIndex));

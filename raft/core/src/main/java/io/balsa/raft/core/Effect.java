@@ -45,7 +45,8 @@ public sealed interface Effect {
     /// from the current log.
     record Send(MemberId to, Message message) implements Effect {}
 
-    /// Everything up to `index` is committed: apply it. These entries are on this member's disk.
+    /// Everything up to `index` is committed: apply it. These entries are on the disks of a quorum,
+    /// but maybe not on this member's ([RaftConfig#runsAhead]).
     record Commit(long index) implements Effect {}
 
     /// The installed snapshot is on disk: restore the state machine from it. Comes before any

@@ -349,6 +349,7 @@ final class Election {
             case Message.Vote unused -> true;
             case Message.AppendEntries unused -> true;
             case Message.Appended unused -> true;
+            case Message.Buffered unused -> true;
             case Message.Conflict unused -> true;
             case Message.Heartbeat unused -> true;
             case Message.HeartbeatResponse unused -> true;

@@ -38,6 +38,7 @@ final class FollowerReplication {
                                     state.ballot().repairing()));
             return;
         }
+        var isProbe = entries.previous().index() != followerState.matched();
         state.adopt(entries);
         followerState.match(entries.lastIndex());
         learnCommit(followerState, message.commit());
@@ -50,6 +51,32 @@ final class FollowerReplication {
                                 message.stamp(),
                                 state.unprovenId(),
                                 state.readiness()));
+        var unreported = followerState.unreported();
+        unreported.add(followerState.matched(), 0);
+        unreported.arrive(state.durability().index());
+        if (isProbe || unreported.size() >= state.config().limits().halfWindowMessages()) {
+            sendReceipt(leader, followerState, message.stamp());
+        }
+    }
+
+    /// Lets the leader send more, if the acknowledgement has to wait behind earlier writes.
+    private void sendReceipt(MemberId leader, FollowerState followerState, long stamp) {
+        if (state.durability().isBusy()
+                && followerState.matched() > acknowledgeable(followerState)
+                && state.runsAhead()) {
+            followerState.unreported().clear();
+            state.outbox()
+                    .send(
+                            leader,
+                            new Message.Buffered(state.term(), followerState.matched(), stamp));
+        }
+    }
+
+    /// Entries are acknowledged in a term, which must be durable too.
+    private long acknowledgeable(FollowerState followerState) {
+        return state.isBallotDurable()
+                ? Math.min(followerState.matched(), state.durability().index())
+                : 0;
     }
 
     /// Committed entries agree with every leader's log (§5.4), so they need no comparison.
@@ -67,13 +94,13 @@ final class FollowerReplication {
             state.commit(recalled.index());
         }
         learnCommit(followerState, message.commit());
-        var matched = Math.min(followerState.matched(), state.durability().index());
+        sendReceipt(leader, followerState, message.stamp());
         state.outbox()
                 .send(
                         leader,
                         new Message.HeartbeatResponse(
                                 state.term(),
-                                matched,
+                                acknowledgeable(followerState),
                                 message.stamp(),
                                 state.unprovenId(),
                                 state.disk(),

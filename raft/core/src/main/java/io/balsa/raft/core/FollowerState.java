@@ -12,6 +12,10 @@ final class FollowerState implements RoleState {
 
     private final @Nullable MemberId leader;
     private final @Nullable FollowerReads reads;
+
+    /// The messages with entries for which the leader has no response yet.
+    private final PendingBytes unreported = new PendingBytes();
+
     private long campaignAt;
     private long stickyUntil;
     private long matched;
@@ -58,6 +62,10 @@ final class FollowerState implements RoleState {
 
     void match(long index) {
         matched = Math.max(matched, index);
+    }
+
+    PendingBytes unreported() {
+        return unreported;
     }
 
     /// Resets the election timer after a message from the leader.

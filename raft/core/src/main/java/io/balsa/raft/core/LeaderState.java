@@ -52,6 +52,7 @@ final class LeaderState implements RoleState {
     void onMessage(MemberId from, Message message) {
         switch (message) {
             case Message.Appended response -> onAppended(from, response);
+            case Message.Buffered receipt -> onBuffered(from, receipt);
             case Message.Conflict response -> onConflict(from, response);
             case Message.HeartbeatResponse response -> onHeartbeatResponse(from, response);
             case Message.Isolated notice -> logTrust.onIsolated(from, notice);
@@ -66,6 +67,13 @@ final class LeaderState implements RoleState {
             follower.onMatched(response.matched(), state.now());
             isHeartbeatWanted |= follower.unproven().takeRound();
             advanceCommit();
+        }
+    }
+
+    private void onBuffered(MemberId from, Message.Buffered receipt) {
+        var follower = followers.ofCurrent(from, receipt.stamp());
+        if (follower != null && receipt.index() <= state.log().lastIndex()) {
+            follower.onBuffered(receipt.index(), state.now());
         }
     }
 

@@ -6,7 +6,8 @@ package io.balsa.raft.core;
 /// @param messageBytesMax maximum payload bytes in one [Message.AppendEntries]; a larger entry is
 ///   sent alone
 /// @param inFlightMessagesMax maximum messages with entries in flight to one follower
-/// @param inFlightBytesMax maximum payload bytes in flight to one follower
+/// @param inFlightBytesMax maximum payload bytes in flight to one follower. A follower with a slow
+///   disk buffers as much again
 /// @param uncommittedEntriesMax maximum entries in the leader's log that are not yet durable on a
 ///   quorum or on the leader itself
 /// @param uncommittedBytesMax maximum payload bytes of such proposals; a larger one is accepted
@@ -31,5 +32,10 @@ public record Limits(
                 || uncommittedBytesMax <= 0) {
             throw new IllegalArgumentException("every limit must be positive");
         }
+    }
+
+    /// After this many messages with entries, half of a follower's window may be full.
+    int halfWindowMessages() {
+        return (int) Math.min(inFlightMessagesMax, inFlightBytesMax / messageBytesMax) / 2;
     }
 }

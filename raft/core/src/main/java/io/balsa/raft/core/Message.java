@@ -138,6 +138,10 @@ public sealed interface Message {
         }
     }
 
+    /// A follower has the leader's log up to `index`, but only in memory, because its disk is slow.
+    /// This opens the leader's window, and counts towards no quorum.
+    record Buffered(long term, long index, long stamp) implements Message {}
+
     /// The rejection of [AppendEntries]: the follower lacks the previous entry, at index
     /// `rejected`. `hint` is its last entry that may match the leader's log.
     ///

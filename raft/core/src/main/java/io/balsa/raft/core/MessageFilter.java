@@ -58,6 +58,7 @@ final class MessageFilter {
             case Message.Vote unused -> false;
             case Message.AppendEntries unused -> false;
             case Message.Appended unused -> false;
+            case Message.Buffered unused -> false;
             case Message.Conflict unused -> false;
             case Message.Heartbeat unused -> false;
             case Message.HeartbeatResponse unused -> false;
@@ -98,6 +99,7 @@ final class MessageFilter {
             case Message.RequestVote unused -> raisesNoTerm || mayLead;
             case Message.RequestReadIndex unused -> raisesNoTerm || mayLead;
             case Message.Appended unused -> raisesNoTerm || mayLead;
+            case Message.Buffered unused -> raisesNoTerm || mayLead;
             case Message.Conflict unused -> raisesNoTerm || mayLead;
             case Message.HeartbeatResponse unused -> raisesNoTerm || mayLead;
             case Message.Isolated unused -> raisesNoTerm || mayLead;

@@ -38,8 +38,7 @@ final class Outbox {
         emitted.add(effect);
     }
 
-    /// Sends the message once the ballot is durable: immediately, unless the ballot has just
-    /// changed.
+    /// Sends the message immediately, unless it needs a ballot that is not durable yet.
     void send(MemberId to, Message message) {
         sends.add(new Send(to, message));
     }
@@ -87,10 +86,9 @@ final class Outbox {
     /// are dropped, because they would pile up and go stale.
     private List<Send> takeWaiting(CoreState state) {
         var waiting = new ArrayList<Send>();
-        var ballotIsDurable = state.ballot().hasSameTermAndVote(state.durability().ballot());
+        var ballotIsDurable = state.isBallotDurable();
         if (!ballotIsDurable) {
-            waiting.addAll(sends);
-            sends.clear();
+            sends.removeIf(send -> needsBallot(send.message()) && waiting.add(send));
         }
         appended.forEach((to, message) -> {
             var isDurable = ballotIsDurable && message.matched() <= state.durability().index();
@@ -98,6 +96,18 @@ final class Outbox {
         });
         appended.clear();
         return state.canWrite() ? waiting : List.of();
+    }
+
+    /// A follower that cannot write its new term must still get entries and serve reads. These
+    /// messages claim only that it has not voted in a later term, which no crash makes false.
+    private static boolean needsBallot(Message message) {
+        return switch (message) {
+            case Message.Buffered unused -> false;
+            case Message.Conflict unused -> false;
+            case Message.RequestReadIndex unused -> false;
+            case Message.HeartbeatResponse response -> response.matched() > 0;
+            default -> true;
+        };
     }
 
     /// The entries that can be applied. While a snapshot is being written there are none, because
@@ -109,7 +119,7 @@ final class Outbox {
             committed = restored.last().index();
             effects.add(new Effect.Restore(restored));
         }
-        var commit = Math.min(state.commit(), durable);
+        var commit = state.commit() <= durable || state.runsAhead() ? state.commit() : durable;
         if (commit > committed && !state.installation().isInProgress()) {
             committed = commit;
             effects.add(new Effect.Commit(commit));

@@ -24,6 +24,10 @@ final class Progress {
     private boolean isProbeSent;
 
     private long matched;
+
+    /// The follower has had the log up to here, at least in memory. Not below `matched`.
+    private long received;
+
     private long next;
     private long notifiedCommit;
     private long acknowledgedStamp = Message.NO_STAMP;
@@ -182,15 +186,28 @@ final class Progress {
         }
         matched = Math.max(matched, index);
         matchedStamp = sentStamp;
+        onReceived(matched, now);
+    }
+
+    /// The follower has the leader's log in memory up to `index`. It repeats this while its disk is
+    /// slow, which is progress only if nothing is missing.
+    void onBuffered(long index, long now) {
+        if (getsEntries() && (index > received || index >= next - 1)) {
+            onReceived(index, now);
+        }
+    }
+
+    private void onReceived(long index, long now) {
+        received = Math.max(received, index);
         lastProgressAt = now;
         if (phase == Phase.PROBING) {
             phase = Phase.REPLICATING;
             isProbeSent = false;
-            next = matched + 1;
+            next = received + 1;
         } else {
-            next = Math.max(next, matched + 1);
+            next = Math.max(next, received + 1);
         }
-        if (inFlight.arrive(matched)) {
+        if (inFlight.arrive(received)) {
             timesStuck = 0;
         }
     }
@@ -204,14 +221,15 @@ final class Progress {
         if (isStale || !getsEntries()) {
             return;
         }
-        probeFrom(
-                isProbing ? Math.max(matched, Math.min(agreeing, rejected - 1)) + 1 : matched + 1);
+        var agreed = Math.max(matched, Math.min(agreeing, rejected - 1));
+        received = Math.min(received, agreed); // A crash loses what was only in memory.
+        probeFrom((isProbing ? agreed : received) + 1);
     }
 
     /// Messages in flight may be lost: probes the follower again.
     void probe() {
         if (getsEntries()) {
-            probeFrom(phase == Phase.PROBING ? next : matched + 1);
+            probeFrom(phase == Phase.PROBING ? next : received + 1);
         }
     }
 
@@ -246,10 +264,14 @@ final class Progress {
         return index < matched && phase == Phase.REPLICATING && inFlight.isEmpty();
     }
 
+    private boolean awaitsAcknowledgement() {
+        return !inFlight.isEmpty() || (phase == Phase.REPLICATING && received > matched);
+    }
+
     /// Whether a message has been in flight for longer than `timeout` without a response. The
     /// timeout backs off exponentially, because resending makes a slow follower slower.
     boolean isStuck(long now, long timeout) {
-        return (isProbeSent || !inFlight.isEmpty())
+        return (isProbeSent || awaitsAcknowledgement())
                 && lastProgressAt <= now - (timeout << timesStuck);
     }
 
@@ -332,6 +354,7 @@ final class Progress {
 
     private void resetAcknowledgements() {
         matched = 0;
+        received = 0;
         acknowledgedStamp = Message.NO_STAMP;
     }
 

@@ -29,11 +29,11 @@ import java.util.random.RandomGenerator;
 ///
 /// - Time, the term and the commit index never decrease, and there is one vote per term.
 /// - Purged index ≤ commit index ≤ last index. Committed entries are never truncated.
-/// - While the term or vote is not durable, no message is sent; an acknowledgement also waits for
-///   its entries. Such messages are nested in the [Effect.Persist] that they depend on.
+/// - Votes and acknowledgements wait until the term and the vote are durable; an acknowledgement
+///   also waits for its entries. They are nested in the [Effect.Persist] that they depend on.
 /// - A leader's own vote is durable. It replicates entries in parallel with its own write, but
 ///   counts itself towards a quorum only up to its durable index (Raft thesis §10.2.1).
-/// - [Effect.Commit] never exceeds the durable index, so only locally durable entries are applied.
+/// - [Effect.Commit] may exceed the durable index, but [Effect.Purge] never does.
 ///
 /// **Threads.** Not thread-safe, including the accessors. Only the member's event loop calls it
 /// once it runs. The core never blocks, reads no clock and performs no I/O: disk and network work
@@ -150,6 +150,7 @@ public final class Raft {
             case Message.Proven notice -> state.ownLogTrust().onProven(notice);
             case Message.Vote unused -> onMessageIfOfThisTerm(from, message);
             case Message.Appended unused -> onMessageIfOfThisTerm(from, message);
+            case Message.Buffered unused -> onMessageIfOfThisTerm(from, message);
             case Message.Conflict unused -> onMessageIfOfThisTerm(from, message);
             case Message.HeartbeatResponse unused -> onMessageIfOfThisTerm(from, message);
             case Message.Isolated unused -> onMessageIfOfThisTerm(from, message);

@@ -66,7 +66,9 @@ final class Snapshots {
         purge(Math.min(through, saved.index()));
     }
 
-    private void purge(long index) {
+    /// A snapshot may be ahead of this member's disk. The next one purges what remains.
+    private void purge(long through) {
+        var index = Math.min(through, state.durability().index());
         if (index > state.log().base().index()) {
             state.purge(index);
         }

@@ -386,7 +386,8 @@ class DiskChangedTest {
             }
 
             assertThat(member.done(Effect.Persist.class)).isEmpty();
-            assertThat(member.sentTo(THREE)).isEmpty();
+            assertThat(member.sentTo(THREE)).hasSize(94);
+            member.forget();
 
             member.step(becomes(DiskState.WRITABLE));
             member.finishWrites();

@@ -85,6 +85,7 @@ class EveryMessageTest {
                 ofLeader(Message.Readmit::new),
                 ofLeader(term -> new Message.Proven(term, 1)),
                 toLeader(term -> new Message.Appended(term, 1, 1)),
+                toLeader(term -> new Message.Buffered(term, 1, 1)),
                 toLeader(term -> new Message.Conflict(term, 1, FIRST, 1)),
                 toLeader(term -> new Message.HeartbeatResponse(term, 1, 1)),
                 toLeader(term -> new Message.Isolated(term, FIRST)));

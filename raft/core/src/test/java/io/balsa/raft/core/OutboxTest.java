@@ -72,7 +72,7 @@ class OutboxTest {
 
         state.vote(2, null);
 
-        assertAcknowledges(over);
+        assertThat(state.outbox().drain(state)).contains(new Effect.Send(TWO, over));
     }
 
     private void assertAcknowledges(Message expected) {

@@ -119,6 +119,7 @@ class BlockingCallbacksTest {
                         RestoredState.of(setup, EntryId.NONE).state(),
                         new SnapshotBuilder(
                                 setup.environment().snapshots(), SnapshotPolicy.DEFAULT, _ -> {}),
+                        setup.environment().store()::read,
                         Runnable::run,
                         _ -> {});
         var watch = new ApplyMonitor(MemberId.of(1), applier, MemberLogger.of(lines));

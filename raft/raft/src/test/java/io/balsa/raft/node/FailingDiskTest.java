@@ -14,7 +14,6 @@ import io.balsa.raft.node.options.NodeLimits;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -85,12 +84,12 @@ class FailingDiskTest {
     void stopsInBoundedTimeWhileItsDiskIsStalled() {
         var faulty = group.leader();
         log(faulty).hang();
-        var response = faulty.propose(UTF_8.encode("hanging"));
+        assertThat(faulty.propose(UTF_8.encode("on the others' disks")))
+                .succeedsWithin(LocalGroup.LONG);
 
         var closing = new Thread(faulty::close);
         closing.start();
 
         assertThat(faulty.termination()).succeedsWithin(LocalGroup.LONG);
-        assertThat(response).failsWithin(Duration.ZERO);
     }
 }

@@ -17,6 +17,7 @@ record SentMessage(MemberId from, MemberId to, Message message, long deadFrom)
             case Message.Vote vote when !vote.granted() -> message.term();
             case Message.Vote _,
                     Message.Appended _,
+                    Message.Buffered _,
                     Message.Conflict _,
                     Message.HeartbeatResponse _,
                     Message.RequestReadIndex _,

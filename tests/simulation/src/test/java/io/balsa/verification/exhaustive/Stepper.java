@@ -208,8 +208,6 @@ final class Stepper {
                     items.add(new HistoryItem.Elected(before.started.self(), id.term(), log));
                 }
                 case Effect.ReadAt(_, var index) -> items.add(new HistoryItem.ReadServed(index));
-                case Effect.Commit(var index) when index > disk.terms().size() ->
-                        violation = "CommittedStays: not on this member's disk";
                 default -> {}
             }
         }

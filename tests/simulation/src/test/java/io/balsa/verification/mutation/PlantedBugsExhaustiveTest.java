@@ -68,6 +68,15 @@ class PlantedBugsExhaustiveTest {
                                         "reached[(reached.length - 1) / 2]",
                                         "reached[(reached.length + 1) / 2]")),
                         Requests.PROPOSALS_ONLY,
+                        "CommittedStays"),
+                new Case(
+                        PlantedBug.inCore(
+                                "a receipt counts as an acknowledgement",
+                                "LeaderState",
+                                new Change(
+                                        "follower.onBuffered(receipt.index(), state.now());",
+                                        "follower.onMatched(receipt.index(), state.now()); advanceCommit();")),
+                        Requests.PROPOSALS_ONLY,
                         "CommittedStays"));
     }
 

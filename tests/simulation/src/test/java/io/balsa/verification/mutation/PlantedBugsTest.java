@@ -55,6 +55,20 @@ class PlantedBugsTest {
                 new Change(
                         "ballotIsDurable && message.matched() <= state.durability().index()",
                         "ballotIsDurable")),
+        PlantedBug.inCore(
+                "a receipt counts as an acknowledgement",
+                "LeaderState",
+                new Change(
+                        "follower.onBuffered(receipt.index(), state.now());",
+                        "follower.onMatched(receipt.index(), state.now()); advanceCommit();")),
+        PlantedBug.inCore(
+                "a snapshot purges entries that are not written yet",
+                "Snapshots",
+                new Change("Math.min(through, state.durability().index())", "through")),
+        PlantedBug.inNode(
+                "entries leave the memory before they are written",
+                "EntryCache",
+                new Change("Math.min(neededAfter, durableIndex)", "neededAfter")),
         PlantedBug.inNode(
                 "the disk lane reports before it writes",
                 "DiskWriter",

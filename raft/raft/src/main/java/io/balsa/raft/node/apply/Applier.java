@@ -26,7 +26,6 @@ import io.balsa.raft.node.runtime.NodeRuntime;
 import io.balsa.raft.node.snapshot.InstallFailure;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
 import io.balsa.raft.spi.Entry;
-import io.balsa.raft.spi.LogStore;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -107,8 +106,8 @@ public final class Applier<R> {
     private final Machine<R> machine;
     private final MemberLogger log;
     private final Executor logReader;
+    private final CommittedLog committedLog;
     private final AppliedState<R> state;
-    private final LogStore store;
     private final SnapshotStore snapshotStore;
     private final SnapshotBuilder snapshots;
     private final Consumer<Throwable> onFailure;
@@ -165,6 +164,7 @@ public final class Applier<R> {
             RaftSetup<R> setup,
             PersistedState found,
             SnapshotBuilder snapshots,
+            CommittedLog committedLog,
             Executor logReader,
             Consumer<Throwable> onFailure) {
         runtime = setup.environment().runtime();
@@ -173,13 +173,13 @@ public final class Applier<R> {
         machine = Machine.of(setup.machine());
         log = setup.environment().logger(LOG);
         state = new AppliedState<>(machine, setup.environment().observer());
-        store = setup.environment().store();
-        inDoubt = new CommandsInDoubt<>(store, logReader, runtime::callBack);
+        inDoubt = new CommandsInDoubt<>(committedLog, logReader, runtime::callBack);
         snapshotStore = setup.environment().snapshots();
         this.snapshots = snapshots;
+        this.committedLog = committedLog;
         this.logReader = logReader;
         this.onFailure = onFailure;
-        if (machine.recovers() && store.recovery().log().lastIndex() == 0) {
+        if (machine.recovers() && setup.environment().store().recovery().log().lastIndex() == 0) {
             machine.onEmptyLog();
         }
         var ahead = state.resume(found);
@@ -576,7 +576,7 @@ public final class Applier<R> {
             interrupted = new Work.Fetch<>(index, fetched);
             logReader.execute(() -> {
                 try {
-                    fetched.complete(store.read(first, index, READ_BYTES_MAX));
+                    fetched.complete(committedLog.read(first, index, READ_BYTES_MAX));
                 } catch (IOException failure) {
                     fetched.completeExceptionally(failure);
                 }

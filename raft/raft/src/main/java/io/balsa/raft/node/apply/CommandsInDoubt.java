@@ -5,7 +5,6 @@ import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.apply.PendingRequest.Command;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.spi.Entry;
-import io.balsa.raft.spi.LogStore;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +35,7 @@ final class CommandsInDoubt<R> {
 
     private static final long READ_BYTES_MAX = 1 << 20;
 
-    private final LogStore log;
+    private final CommittedLog log;
     private final Executor logReader;
     private final Executor replies;
     private final SortedMap<Long, OfTerm<R>> byTerm = new TreeMap<>();
@@ -51,7 +50,7 @@ final class CommandsInDoubt<R> {
 
     /// @param logReader runs the search
     /// @param replies fails the futures
-    CommandsInDoubt(LogStore log, Executor logReader, Executor replies) {
+    CommandsInDoubt(CommittedLog log, Executor logReader, Executor replies) {
         this.log = log;
         this.logReader = logReader;
         this.replies = replies;

@@ -7,9 +7,11 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.model.LogSlice;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.LogStore;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -17,13 +19,16 @@ import java.util.TreeMap;
 
 /// The tail of the log in memory: entries that are not on disk yet and, up to a limit, those that
 /// others may still need. Entries are evicted as early as possible, because the garbage collector
-/// copies everything that survives. Runs on the event loop only.
+/// copies everything that survives. Runs on the event loop, except for [#read].
 ///
 /// Entries stay in the runs in which they were appended, and are evicted with their run. The same
 /// list then usually goes to the disk, to every follower and to the state machine.
 final class EntryCache {
     /// The approximate memory of a run, without its entries.
     private static final long RUN_BYTES = 128;
+
+    /// The event loop may wait while these are collected.
+    private static final int READ_ENTRIES_MAX = 1_024;
 
     private final long bytesMax;
 
@@ -33,6 +38,9 @@ final class EntryCache {
     private long firstIndex;
     private long nextIndex;
     private long bytes;
+
+    /// Up to here, the disk has the same entries as the log.
+    private volatile long durableIndex;
 
     private record Run(long first, List<Entry> entries, long bytes) {
         long last() {
@@ -50,17 +58,18 @@ final class EntryCache {
     EntryCache(long lastIndex, long bytesMax) {
         this.bytesMax = bytesMax;
         reset(lastIndex);
+        durableIndex = lastIndex;
     }
 
     /// The log was replaced, and continues after `lastIndex`.
-    void reset(long lastIndex) {
+    synchronized void reset(long lastIndex) {
         runs.clear();
         bytes = 0;
         firstIndex = lastIndex + 1;
         nextIndex = firstIndex;
     }
 
-    void truncateAfter(long index) {
+    synchronized void truncateAfter(long index) {
         if (index < firstIndex - 1) {
             reset(index);
         }
@@ -78,7 +87,7 @@ final class EntryCache {
     /// Appends consecutive entries. The list must not change afterwards.
     ///
     /// @param payloadBytes of all of them
-    void append(List<Entry> entries, long payloadBytes) {
+    synchronized void append(List<Entry> entries, long payloadBytes) {
         if (entries.isEmpty()) {
             return;
         }
@@ -93,17 +102,37 @@ final class EntryCache {
     }
 
     /// Evicts the entries up to `settledThrough`, and further old ones while the cache is too
-    /// large, but none after `neededAfter`.
-    void trim(long settledThrough, long neededAfter) {
+    /// large, but none after `neededAfter`, and none that is not durable.
+    synchronized void trim(long settledThrough, long neededAfter) {
         while (firstIndex < nextIndex && (firstIndex <= settledThrough || bytes > bytesMax)) {
             var run = runs.firstEntry().getValue();
-            if (run.last() > neededAfter || (run.last() > settledThrough && bytes <= bytesMax)) {
+            if (run.last() > Math.min(neededAfter, durableIndex)
+                    || (run.last() > settledThrough && bytes <= bytesMax)) {
                 return;
             }
             runs.pollFirstEntry();
             bytes -= run.bytes;
             firstIndex = run.last() + 1;
         }
+    }
+
+    /// Call this before entries are evicted.
+    void setDurableIndex(long index) {
+        durableIndex = index;
+    }
+
+    /// See [LogStore#read], for committed entries. The disk may lack them, or still have others in
+    /// their place. Can be called on any thread that may block.
+    List<Entry> read(LogStore store, long first, long last, long bytesMax) throws IOException {
+        long lastOnDisk;
+        synchronized (this) {
+            if (has(first)) {
+                var end = Math.min(nextIndex, first + READ_ENTRIES_MAX);
+                return requireNonNull(between(first, Math.min(last, end - 1)));
+            }
+            lastOnDisk = Math.min(last, Math.min(durableIndex, firstIndex - 1));
+        }
+        return first > lastOnDisk ? List.of() : store.read(first, lastOnDisk, bytesMax);
     }
 
     long bytes() {

@@ -5,6 +5,7 @@ import static io.balsa.raft.core.Check.check;
 import io.balsa.raft.core.Effect;
 import io.balsa.raft.core.Effect.Send;
 import io.balsa.raft.core.Message;
+import io.balsa.raft.core.PendingBytes;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.LogSlice;
@@ -33,6 +34,10 @@ final class EntryPayloads {
     private final PeerTransport.Link link;
     private final EntrySizeTable sizes;
     private final EntryCache cache;
+    private final long bufferedBytesMax;
+
+    /// The memory of the writes in progress, by their sequence numbers.
+    private final PendingBytes unwritten = new PendingBytes();
 
     /// Entries that arrived with this iteration's events, staged until the core has decided which
     /// of them to append: single entries, and consecutive runs.
@@ -43,15 +48,16 @@ final class EntryPayloads {
     /// The last entry that was passed to the state machine.
     private long dispatchedIndex;
 
+    private long unwrittenBytes;
     private long chargedBytes;
 
     /// @param link the link to other members
-    /// @param entryCacheBytesMax the size of the entry cache
+    /// @param bufferedBytesMax how much may wait for the disk while the leader is asked for more
     EntryPayloads(
             RestoredState restoredState,
             Lanes<?> lanes,
             PeerTransport.Link link,
-            long entryCacheBytesMax) {
+            long bufferedBytesMax) {
         this.lanes = lanes;
         writer = lanes.writer();
         reader = lanes.reader();
@@ -59,7 +65,8 @@ final class EntryPayloads {
         this.link = link;
         var state = restoredState.state();
         sizes = restoredState.sizes();
-        cache = new EntryCache(state.log().lastIndex(), entryCacheBytesMax);
+        cache = reader.cache();
+        this.bufferedBytesMax = bufferedBytesMax;
         dispatchedIndex = state.commitIndex();
     }
 
@@ -89,6 +96,7 @@ final class EntryPayloads {
                 bytes += size;
             }
             cache.append(entries, bytes);
+            unwritten.add(persist.sequence(), NodeLimits.ENTRY_BYTES * entries.size() + bytes);
             var reset = persist.snapshot() == null ? null : base;
             write = new LogWrite(persist.ballot(), reset, base.index(), entries);
         } else if (persist.ballot() != null) {
@@ -164,7 +172,8 @@ final class EntryPayloads {
                 return;
             }
             link.send(send.to(), new PeerMessage.Protocol(append, entries));
-        } else {
+        } else if (!(send.message() instanceof Message.Buffered)
+                || unwrittenBytes <= bufferedBytesMax) {
             link.send(send.to(), PeerMessage.Protocol.withoutEntries(send.message()));
         }
     }
@@ -194,7 +203,9 @@ final class EntryPayloads {
     }
 
     /// Ends the iteration: discards staged entries, and evicts cached ones up to `settledThrough`.
-    void endIteration(long settledThrough) {
+    void endIteration(long settledThrough, long durableIndex) {
+        unwrittenBytes = unwritten.bytes(writer.written());
+        cache.setDurableIndex(durableIndex);
         stagedSingly.clear();
         stagedRuns.clear();
         cache.trim(settledThrough, dispatchedIndex);

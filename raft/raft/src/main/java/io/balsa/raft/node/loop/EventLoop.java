@@ -22,6 +22,7 @@ import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.ApplyMonitor;
 import io.balsa.raft.node.apply.FutureCompleter;
 import io.balsa.raft.node.hosting.Hosting;
+import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.monitor.OperatorLog;
 import io.balsa.raft.node.monitor.StageTimer;
@@ -139,13 +140,15 @@ final class EventLoop<R> {
         this.inbox = inbox;
         this.lanes = lanes;
         link = new CommitNotices(lanes.link());
-        log =
-                new EntryPayloads(
-                        restoredState, lanes, link, setup.nodeLimits().entryCacheBytesMax());
+        log = new EntryPayloads(restoredState, lanes, link, setup.limits().inFlightBytesMax());
         raft =
                 new Raft(
                         new RaftConfig(
-                                setup.member(), setup.timing(), setup.limits(), setup.options()),
+                                setup.member(),
+                                setup.timing(),
+                                setup.limits(),
+                                setup.options(),
+                                Machine.of(setup.machine()).runsAhead()),
                         restoredState.state(),
                         restoredState.sizes()::bytesAt,
                         setup.environment().random());
@@ -214,7 +217,7 @@ final class EventLoop<R> {
         setup.environment().observer().onEffects(effects);
         metrics.onEffects(effects);
         effects.forEach(this::execute);
-        log.endIteration(settledThrough());
+        log.endIteration(settledThrough(), raft.durableIndex());
         expireRequests();
         updateAddresses();
         publish();

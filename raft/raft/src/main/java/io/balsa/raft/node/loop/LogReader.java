@@ -6,6 +6,7 @@ import io.balsa.raft.model.LogSlice;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.apply.CommittedLog;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;
@@ -21,10 +22,11 @@ import java.util.function.Consumer;
 /// The read lane. It reads uncached entries from disk for followers that are behind and for the
 /// apply lane, so that the event loop never blocks on the disk, and no application code runs where
 /// the log is read.
-final class LogReader implements Executor {
+final class LogReader implements Executor, CommittedLog {
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Lane lane;
     private final LogStore store;
+    private final EntryCache cache;
     private final PeerTransport.Link link;
     private final Consumer<Throwable> onFailure;
     private boolean hasFailed;
@@ -36,12 +38,23 @@ final class LogReader implements Executor {
 
     LogReader(
             RaftSetup.Environment environment,
+            EntryCache cache,
             PeerTransport.Link link,
             Consumer<Throwable> onFailure) {
         lane = environment.runtime().lane("read", this::run);
         store = environment.store();
+        this.cache = cache;
         this.link = link;
         this.onFailure = onFailure;
+    }
+
+    EntryCache cache() {
+        return cache;
+    }
+
+    @Override
+    public List<Entry> read(long first, long last, long bytesMax) throws IOException {
+        return cache.read(store, first, last, bytesMax);
     }
 
     void add(Request request) {

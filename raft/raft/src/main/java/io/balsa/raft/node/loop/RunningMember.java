@@ -90,8 +90,13 @@ public final class RunningMember<R> {
                 new SnapshotBuilder(
                         environment.snapshots(), setup.snapshots().policy(), this::report);
         snapshots.countApplied(restoredState.state(), restoredState.sizes());
-        var reader = new LogReader(environment, link, this::fail);
-        var applier = new Applier<>(setup, restoredState.state(), snapshots, reader, this::fail);
+        var cache =
+                new EntryCache(
+                        restoredState.state().log().lastIndex(),
+                        setup.nodeLimits().entryCacheBytesMax());
+        var reader = new LogReader(environment, cache, link, this::fail);
+        var applier =
+                new Applier<>(setup, restoredState.state(), snapshots, reader, reader, this::fail);
         var divergence = new DivergenceCheck(setup, link, applier, metrics.counterRecorder());
         var writer = new DiskWriter(environment, link, inbox, metrics, this::fail);
 

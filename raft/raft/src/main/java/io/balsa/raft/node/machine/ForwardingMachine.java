@@ -76,6 +76,11 @@ public interface ForwardingMachine<R> extends Machine<R> {
     }
 
     @Override
+    default boolean runsAhead() {
+        return machine().runsAhead();
+    }
+
+    @Override
     default boolean recovers() {
         return machine().recovers();
     }

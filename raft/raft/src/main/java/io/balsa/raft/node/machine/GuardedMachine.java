@@ -205,6 +205,11 @@ final class GuardedMachine<R> implements Machine<R> {
     }
 
     @Override
+    public boolean runsAhead() {
+        return !(machine instanceof Durable);
+    }
+
+    @Override
     public boolean recovers() {
         return machine instanceof OnDisk;
     }

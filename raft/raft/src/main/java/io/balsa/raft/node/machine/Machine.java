@@ -73,6 +73,9 @@ public interface Machine<R> extends StateMachine<R> {
     /// See [Durable#applied]; [EntryId#NONE] for other state machines.
     EntryId applied();
 
+    /// Whether it may apply entries that the member's own log lacks. Thread-safe.
+    boolean runsAhead();
+
     /// Whether it is [OnDisk]. Thread-safe.
     boolean recovers();
 

@@ -112,6 +112,13 @@ public final class MessageDecoder {
     private static Message protocolMessage(Envelope envelope) throws MalformedFrame {
         return switch (envelope.getMessageCase()) {
             case APPENDED -> appended(envelope.getAppended());
+            case BUFFERED -> {
+                var receipt = envelope.getBuffered();
+                yield new Message.Buffered(
+                        term(receipt.getTerm()),
+                        nonNegative(receipt.getIndex(), "index"),
+                        receipt.getStamp());
+            }
             case CONFLICT -> conflict(envelope.getConflict());
             case HEARTBEAT -> heartbeat(envelope.getHeartbeat());
             case HEARTBEAT_RESPONSE -> heartbeatResponse(envelope.getHeartbeatResponse());

@@ -126,6 +126,8 @@ public final class MessageEncoder {
                     envelope.setAppended(
                             with(readiness, appended(term, matched, stamp))
                                     .setUnprovenId(unprovenId));
+            case Message.Buffered(var term, var index, var stamp) ->
+                    envelope.getBufferedBuilder().setTerm(term).setIndex(index).setStamp(stamp);
             case Message.Conflict conflict -> envelope.setConflict(wire(conflict));
             case Message.Heartbeat heartbeat -> envelope.setHeartbeat(wire(heartbeat));
             case Message.HeartbeatResponse response ->

@@ -67,6 +67,7 @@ public enum TrafficKind {
             case Message.Proven unused -> LEADERSHIP;
             case Message.AppendEntries unused -> REPLICATION;
             case Message.Appended unused -> REPLICATION;
+            case Message.Buffered unused -> REPLICATION;
             case Message.Conflict unused -> REPLICATION;
             case Message.CommitNotice unused -> REPLICATION;
             case Message.RequestReadIndex unused -> REPLICATION;

@@ -174,6 +174,7 @@ class ApplierTest {
                 setup,
                 RestoredState.of(setup, EntryId.NONE).state(),
                 snapshots,
+                setup.environment().store()::read,
                 Runnable::run,
                 failures::add);
     }

@@ -34,7 +34,10 @@ class LogReaderTest {
     private final List<Throwable> failures = new ArrayList<>();
     private final LogReader reader =
             new LogReader(
-                    new ManualRuntime().environment(store), new RecordingLink(), failures::add);
+                    new ManualRuntime().environment(store),
+                    new EntryCache(0, 1),
+                    new RecordingLink(),
+                    failures::add);
 
     private static List<Entry> entries(long first, long last) {
         return LongStream.rangeClosed(first, last)

@@ -113,6 +113,7 @@ public final class PropertyChecker {
             case Message.RequestVote unused -> 0;
             case Message.Vote unused -> 0;
             case Message.Appended unused -> 0;
+            case Message.Buffered unused -> 0;
             case Message.Conflict unused -> 0;
             case Message.HeartbeatResponse unused -> 0;
             case Message.RequestReadIndex unused -> 0;

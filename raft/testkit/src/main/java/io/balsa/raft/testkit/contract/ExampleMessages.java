@@ -108,6 +108,7 @@ public final class ExampleMessages {
                 protocol(new Message.Appended(6, 70, -9, -8)),
                 protocol(new Message.Conflict(6, 69, last, Long.MIN_VALUE)),
                 protocol(new Message.Conflict(6, 69, last, 8, true)),
+                protocol(new Message.Buffered(6, 70, 11)),
                 protocol(new Message.Heartbeat(6, 70, Long.MAX_VALUE, true)),
                 protocol(new Message.HeartbeatResponse(6, 70, 11, 12)),
                 protocol(new Message.HeartbeatResponse(6, 70, 11, 12, DiskState.FULL)),

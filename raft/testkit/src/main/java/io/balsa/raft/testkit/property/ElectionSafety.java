@@ -30,6 +30,7 @@ public final class ElectionSafety implements Property {
             case Message.RequestVote unused -> {}
             case Message.Vote unused -> {}
             case Message.Appended unused -> {}
+            case Message.Buffered unused -> {}
             case Message.Conflict unused -> {}
             case Message.HeartbeatResponse unused -> {}
             case Message.RequestReadIndex unused -> {}

@@ -26,6 +26,7 @@ public final class PromisesAreDurable implements Property {
             case Message.PreVote unused -> {}
             case Message.RequestVote unused -> {}
             case Message.AppendEntries unused -> {}
+            case Message.Buffered unused -> {}
             case Message.Conflict unused -> {}
             case Message.Heartbeat unused -> {}
             case Message.CommitNotice unused -> {}

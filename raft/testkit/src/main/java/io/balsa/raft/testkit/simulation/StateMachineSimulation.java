@@ -345,6 +345,11 @@ public final class StateMachineSimulation<M extends StateMachine<?>> {
         }
 
         @Override
+        public boolean runsAhead() {
+            return true; // It restarts from a snapshot.
+        }
+
+        @Override
         public boolean recovers() {
             return own instanceof Checkpointing;
         }

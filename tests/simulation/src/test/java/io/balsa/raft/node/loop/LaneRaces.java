@@ -158,6 +158,7 @@ public final class LaneRaces {
                         RestoredState.of(setup, EntryId.NONE).state(),
                         new SnapshotBuilder(
                                 setup.environment().snapshots(), SnapshotPolicy.DEFAULT, _ -> {}),
+                        setup.environment().store()::read,
                         Runnable::run,
                         LaneRaces::fail);
         var reading = new CompletableFuture<Runnable>();
