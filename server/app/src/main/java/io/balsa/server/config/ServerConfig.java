@@ -51,7 +51,8 @@ import java.util.stream.Stream;
 public record ServerConfig(
         Values values, Node node, Cluster cluster, List<Listener> listeners, Security security) {
     /// The cached entries, and those in flight to each of two followers, take half of
-    /// [HeapPart#REPLICATION]. The other half is for commands that other members forward.
+    /// [HeapPart#REPLICATION]. The other half is for commands that other members forward. A
+    /// follower needs neither, and buffers its log and its revisions there while its disk is slow.
     private static final int REPLICATION_QUEUES = 6;
 
     /// Bounds how long a shutdown can take.

@@ -183,6 +183,7 @@ public final class Member implements AutoCloseable {
                         node,
                         compactions,
                         settings.scrubIntervalNanos(),
+                        raft.limits().inFlightBytesMax(),
                         runtime);
         this.quota =
                 new QuotaReplication(

@@ -80,12 +80,14 @@ public final class UpkeepTask implements AutoCloseable {
     /// Starts the task, which runs until it is closed.
     ///
     /// @param scrubIntervalNanos between the starts of two scrubs; `Long.MAX_VALUE` for none
+    /// @param bufferBytesMax how much of the latest revisions may wait for a slow disk
     public UpkeepTask(
             Upkeep files,
             ReplicatedStore store,
             Node<?> node,
             CompactionLog compactions,
             long scrubIntervalNanos,
+            long bufferBytesMax,
             ServiceRuntime runtime) {
         this.files = files;
         this.store = store;
@@ -98,6 +100,7 @@ public final class UpkeepTask implements AutoCloseable {
         this.lostKeys = new LostKeys(files, store, syncAt);
         this.lane = runtime.lane("upkeep", this::run);
         this.repair = new Repair(files, store, node, lane::wake, syncAt);
+        files.writeBehind(bufferBytesMax, lane::wake);
         files.timeSyncsWith(clock::nanoTime);
         lane.wake();
     }
@@ -139,13 +142,16 @@ public final class UpkeepTask implements AutoCloseable {
     }
 
     private void sync(Statistics statistics, long now) {
-        if (now - syncAt < 0 || statistics.unsyncedBytes() <= files.fileBytes() / SYNCS_PER_FILE) {
+        if (now - syncAt < 0) {
             return;
         }
         try {
-            files.sync();
+            files.write();
+            if (statistics.unsyncedBytes() > files.fileBytes() / SYNCS_PER_FILE) {
+                files.sync();
+            }
         } catch (IOException problem) {
-            LOG.warn("could not fsync the revision files: {}", problem.getMessage());
+            LOG.warn("could not write the revision files: {}", problem.getMessage());
             syncAt = now + FAILURE_PAUSE_NANOS;
         }
     }

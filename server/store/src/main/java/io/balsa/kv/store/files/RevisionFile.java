@@ -101,6 +101,13 @@ final class RevisionFile {
         return ((Growing) state).writer;
     }
 
+    /// Writes the records that are only in memory.
+    void flush() throws IOException {
+        if (state instanceof Growing(_, var writer)) {
+            writer.flushIfBehind();
+        }
+    }
+
     /// No records will follow those of `revision`.
     void endAt(long revision) {
         state = new Growing(name().endingAt(revision), writer());

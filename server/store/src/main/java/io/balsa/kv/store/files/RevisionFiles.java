@@ -18,17 +18,19 @@ import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Every change of the store, with its value, in checksummed files in revision order.
 ///
-/// Applying a revision appends its changes to the *tail* without an fsync; the Raft log remains the
-/// only file that a write waits for. A full tail is *finished* in the background: it gets a block
-/// table, an fsync and its final name, and never changes again. A value's address is its revision
-/// and sub revision, which are the same on every member. Nothing in memory holds a file position,
-/// so the [Cleaner] and repairs can replace files without touching the index.
+/// Applying a revision appends its changes to the buffer of the *tail*, which is written behind;
+/// the Raft log remains the only file that a write waits for. A full tail is *finished* in the
+/// background: it gets a block table, an fsync and its final name, and never changes again. A
+/// value's address is its revision and sub revision, which are the same on every member. Nothing in
+/// memory holds a file position, so the [Cleaner] and repairs can replace files without touching
+/// the index.
 ///
 /// ## Invariants
 ///
@@ -53,6 +55,13 @@ import java.util.stream.Stream;
 public final class RevisionFiles implements ValueSource, Closeable {
     private static final int BATCH_CHANGES = 1_024;
 
+    /// A full disk is no error below this, because a committed command must be applied. Few can
+    /// follow, since the Raft log is on the same disk.
+    private static final long FULL_DISK_BUFFER_BYTES_MAX = 64 << 20;
+
+    /// [#writeBehind] asks for a write after this many bytes.
+    private static final long WRITE_BYTES = 1 << 20;
+
     final Disk disk;
     final long fileBytes;
     final Pins pins = new Pins();
@@ -68,6 +77,13 @@ public final class RevisionFiles implements ValueSource, Closeable {
     /// Saves one read of a value at a time an allocation, and a copy to the heap.
     private final AtomicReference<@Nullable ByteBuffer> spareBuffer =
             new AtomicReference<>(ByteBuffer.allocateDirect(BlockTable.BLOCK_BYTES_MAX));
+
+    // Totals since the start. Their difference bounds what is only in memory.
+    private final AtomicLong appendedBytes = new AtomicLong();
+    private final AtomicLong writtenBytes = new AtomicLong();
+
+    private volatile long bufferedBytesMax = RevisionWriter.CHUNK_BYTES;
+    private volatile Runnable requestWrite = () -> {};
 
     private @Nullable RevisionFile tail;
     private volatile long lastRevision = Checkpoint.NONE.revision();
@@ -138,23 +154,75 @@ public final class RevisionFiles implements ValueSource, Closeable {
                 throw new IOException(
                         "an fsync has failed: " + syncFailure.getMessage(), syncFailure);
             }
-            synchronized (this) {
-                var file = tail != null ? tail : beginTail();
-                for (var i = 0; i < changes.size(); i++) {
-                    file.writer().append(changes.get(i), endsRevision && i == changes.size() - 1);
-                }
-                if (!endsRevision) {
-                    return;
-                }
-                lastRevision = changes.getFirst().keyValue().modRevision();
-                if (file.bytes() >= fileBytes) {
-                    endTail();
-                }
+            var bytes = buffer(changes, endsRevision);
+            appendedBytes.addAndGet(bytes);
+            var buffered = bufferedBytes();
+            if (buffered >= bufferedBytesMax) {
+                writeUnlessFull();
+            } else if (buffered >= WRITE_BYTES && buffered - bytes < WRITE_BYTES) {
+                requestWrite.run();
             }
         } catch (IOException failure) {
             throw new UncheckedIOException(
                     "cannot write a revision file: " + failure.getMessage(), failure);
         }
+    }
+
+    /// Returns the size of their records.
+    private synchronized long buffer(List<KeyChange> changes, boolean endsRevision)
+            throws IOException {
+        var file = tail != null ? tail : beginTail();
+        var before = file.bytes();
+        for (var i = 0; i < changes.size(); i++) {
+            file.writer().append(changes.get(i), endsRevision && i == changes.size() - 1);
+        }
+        var after = file.bytes();
+        if (endsRevision) {
+            lastRevision = changes.getFirst().keyValue().modRevision();
+            if (after >= fileBytes) {
+                endTail();
+            }
+        }
+        return after - before;
+    }
+
+    private void writeUnlessFull() throws IOException {
+        try {
+            writeBuffers();
+        } catch (DiskFullException full) {
+            if (bufferedBytes() > FULL_DISK_BUFFER_BYTES_MAX) {
+                throw full;
+            }
+        }
+    }
+
+    /// Leaves writing to another thread. An append waits for the disk only beyond `bytesMax`.
+    ///
+    /// @param requestWrite makes that thread call [#write] soon
+    void writeBehind(long bytesMax, Runnable requestWrite) {
+        this.requestWrite = requestWrite;
+        bufferedBytesMax = bytesMax;
+    }
+
+    /// Writes the buffers, unless they are small. The lock keeps a restore from taking a file away.
+    void write() throws IOException {
+        if (bufferedBytes() >= RevisionWriter.CHUNK_BYTES) {
+            synchronized (directoryLock) {
+                writeBuffers();
+            }
+        }
+    }
+
+    private void writeBuffers() throws IOException {
+        var total = appendedBytes.get();
+        for (var file : files) {
+            file.flush();
+        }
+        writtenBytes.accumulateAndGet(total, Math::max);
+    }
+
+    private long bufferedBytes() {
+        return appendedBytes.get() - writtenBytes.get();
     }
 
     private RevisionFile beginTail() {

@@ -7,36 +7,38 @@ import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.DiskFile;
 import io.balsa.raft.log.disk.GrowingFile;
-import io.balsa.raft.spi.DiskFullException;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /// Appends records to a file through a buffer, and serves reads of them meanwhile.
 ///
-/// A full disk is not an error for [#append], because a committed command must be applied: the
-/// records wait in the buffer. Few can follow, since the Raft log is on the same disk.
-///
-/// Thread-safe, but only one thread at a time may call [#sync] or [#finish]. They do not hold the
-/// lock during an fsync.
+/// Thread-safe, but only one thread at a time may call [#sync] or [#finish]. Appending a change and
+/// reading the buffer never wait for the disk.
 final class RevisionWriter {
-    private static final int FLUSH_BYTES = 64 << 10;
-    private static final int IDLE_BYTES_MAX = 4 << 20;
-    private static final int BUFFER_BYTES_MAX = 64 << 20;
+    static final int CHUNK_BYTES = 64 << 10;
 
     private final Disk disk;
     private final FileName revisions;
     private final String name;
     private final BlockTable table;
 
-    private @Nullable GrowingFile file;
-    private @Nullable DiskFile reader;
-    private ByteBuffer buffer = ByteBuffer.allocate(0);
+    /// Held while the buffer is written, and taken before this object's lock.
+    private final Object flushLock = new Object();
+
+    private volatile @Nullable GrowingFile file;
+    private volatile @Nullable DiskFile reader;
+
+    /// Whole records, by the position of each chunk in the file. Only the last one grows.
+    private final NavigableMap<Long, ByteBuffer> buffer = new TreeMap<>();
 
     /// The bytes before this position are in the file, the others in the buffer.
-    private long flushed;
+    private volatile long flushed;
 
     /// Negative before the first fsync.
     private volatile long synced = -1;
@@ -67,42 +69,51 @@ final class RevisionWriter {
         return table.end() - Math.max(synced, 0);
     }
 
+    /// Only adds to the buffer.
     synchronized void append(KeyChange change, boolean isLast) throws IOException {
-        var start = reserve(ChangeFormat.bytesMax(change));
+        var chunk = reserve(ChangeFormat.bytesMax(change));
+        var start = chunk.position();
         var revision = change.keyValue().modRevision();
         var subRevision =
                 change.isDelete()
                         ? table.nextSubRevision(revision)
                         : change.keyValue().subRevision();
-        ChangeFormat.put(buffer, revisions.place(flushed + start), change, subRevision, isLast);
-        table.add(revision, subRevision, buffer.position() - start);
-        flushIfDue();
+        ChangeFormat.put(chunk, revisions.place(table.end()), change, subRevision, isLast);
+        table.add(revision, subRevision, chunk.position() - start);
     }
 
     /// Copies the current record of `source`.
-    synchronized void append(ChangeReader source) throws IOException {
-        var record = source.record();
-        var start = reserve(record.remaining());
-        buffer.put(record);
-        ChangeFormat.seal(buffer, start, buffer.getInt(start), revisions.place(flushed + start));
-        table.add(source);
-        flushIfDue();
+    void append(ChangeReader source) throws IOException {
+        synchronized (this) {
+            var record = source.record();
+            var chunk = reserve(record.remaining());
+            var start = chunk.position();
+            ChangeFormat.seal(
+                    chunk.put(record), start, chunk.getInt(start), revisions.place(table.end()));
+            table.add(source);
+        }
+        if (table.end() - flushed >= CHUNK_BYTES) {
+            flush();
+        }
     }
 
     synchronized void appendGap(ValueAddress.Range gap) throws IOException {
-        var start = reserve(ChangeFormat.GAP_BYTES_MAX);
-        ChangeFormat.putGap(buffer, revisions.place(flushed + start), gap);
-        table.addGap(gap, buffer.position() - start);
+        var chunk = reserve(ChangeFormat.GAP_BYTES_MAX);
+        var start = chunk.position();
+        ChangeFormat.putGap(chunk, revisions.place(table.end()), gap);
+        table.addGap(gap, chunk.position() - start);
     }
 
-    /// Makes room in the buffer, and returns its position.
-    private int reserve(int bytes) throws IOException {
+    /// The last chunk, with room for this many bytes. A small file has small chunks.
+    private ByteBuffer reserve(int bytes) throws IOException {
         checkUsable();
-        if (buffer.remaining() < bytes) {
-            var capacity = Math.max(buffer.position() + bytes, 2 * buffer.position());
-            buffer = ByteBuffer.allocate(capacity).put(buffer.flip());
+        var last = buffer.lastEntry();
+        if (last != null && last.getValue().remaining() >= bytes) {
+            return last.getValue();
         }
-        return buffer.position();
+        var chunk = ByteBuffer.allocate(Math.max(bytes, (int) Math.min(table.end(), CHUNK_BYTES)));
+        buffer.put(table.end(), chunk);
+        return chunk;
     }
 
     private void checkUsable() throws IOException {
@@ -112,56 +123,68 @@ final class RevisionWriter {
         }
     }
 
-    private void flushIfDue() throws IOException {
-        try {
-            if (buffer.position() >= FLUSH_BYTES) {
+    /// Like [#flush], but does nothing if the buffer is empty, as it is once the file is finished.
+    void flushIfBehind() throws IOException {
+        synchronized (flushLock) {
+            if (flushed < table.end()) {
                 flush();
-            }
-        } catch (DiskFullException full) {
-            if (buffer.position() > BUFFER_BYTES_MAX) {
-                throw full;
             }
         }
     }
 
     /// Writes the buffer to the file, after cutting off what a failed write has left.
-    synchronized GrowingFile flush() throws IOException {
-        checkUsable();
-        if (file == null) {
-            file = disk.grow(name);
+    GrowingFile flush() throws IOException {
+        synchronized (flushLock) {
+            checkUsable();
+            var target = file == null ? disk.grow(name) : file;
+            file = target;
+            if (reader == null) {
+                reader = disk.open(name);
+            }
+            if (target.size() > flushed) {
+                target.truncate(flushed);
+            }
+            for (var end = table.end(); flushed < end; ) {
+                var bytes = buffered(flushed);
+                var size = bytes.remaining();
+                target.append(bytes);
+                onFlushed(size);
+            }
+            return target;
         }
-        if (reader == null) {
-            reader = disk.open(name);
+    }
+
+    /// From `position` to the end of its chunk.
+    private synchronized ByteBuffer buffered(long position) {
+        var chunk = requireNonNull(buffer.floorEntry(position));
+        var offset = (int) (position - chunk.getKey());
+        return chunk.getValue().slice(offset, chunk.getValue().position() - offset);
+    }
+
+    private synchronized void onFlushed(int bytes) {
+        flushed += bytes;
+        buffer.headMap(requireNonNull(buffer.floorKey(flushed))).clear();
+        if (flushed == table.end() && buffer.lastEntry().getValue().capacity() > CHUNK_BYTES) {
+            buffer.clear();
         }
-        if (file.size() > flushed) {
-            file.truncate(flushed);
-        }
-        if (buffer.position() > 0) {
-            file.append(buffer.slice(0, buffer.position()));
-            flushed += buffer.position();
-            buffer = buffer.capacity() > IDLE_BYTES_MAX ? ByteBuffer.allocate(0) : buffer.clear();
-        }
-        return file;
     }
 
     /// Fills `target` from `position` on, as far as the file goes.
     void read(long position, ByteBuffer target) throws IOException {
-        DiskFile source;
         int inFile;
         synchronized (this) {
-            source = reader;
             inFile = Math.clamp(flushed - position, 0, target.remaining());
-            if (inFile < target.remaining()) {
-                target.put(
-                        inFile,
-                        buffer,
-                        (int) (position + inFile - flushed),
-                        target.remaining() - inFile);
+            for (var done = inFile; done < target.remaining(); ) {
+                var bytes = buffered(position + done);
+                var count = Math.min(bytes.remaining(), target.remaining() - done);
+                Objects.checkIndex(0, count);
+                target.put(done, bytes, 0, count);
+                done += count;
             }
         }
         var fromFile = target.slice(0, inFile);
         if (inFile > 0) {
-            requireNonNull(source).read(position, fromFile);
+            requireNonNull(reader).read(position, fromFile);
         }
         target.position(fromFile.hasRemaining() ? fromFile.position() : target.limit());
     }
@@ -193,13 +216,11 @@ final class RevisionWriter {
         sync(complete);
         disk.rename(name, finalName);
         complete.close();
-        synchronized (this) {
-            return requireNonNull(reader);
-        }
+        return requireNonNull(reader);
     }
 
     /// Closes the file without writing the buffer.
-    synchronized void close() throws IOException {
+    void close() throws IOException {
         try (var _ = file;
                 var _ = reader) {
             failure = new IOException("the file is closed");

@@ -117,6 +117,18 @@ public final class Upkeep implements Closeable {
         }
     }
 
+    /// From now on, applying a command waits for the disk only if `bytesMax` are not written yet.
+    ///
+    /// @param requestWrite makes the caller call [#write] soon. It must not block
+    public void writeBehind(long bytesMax, Runnable requestWrite) {
+        files.writeBehind(bytesMax, requestWrite);
+    }
+
+    /// Writes the latest revisions, without an fsync.
+    public void write() throws IOException {
+        files.write();
+    }
+
     /// Makes all revisions durable, and finishes full files. A checkpoint does this too, but many
     /// small fsyncs delay the Raft log less than a large one.
     public void sync() throws IOException {
