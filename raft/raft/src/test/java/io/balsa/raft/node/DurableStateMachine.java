@@ -21,6 +21,7 @@ public final class DurableStateMachine implements StateMachine<Integer>, Snapsho
     private final List<String> words = new ArrayList<>();
     private EntryId applied = EntryId.NONE;
     private int restores;
+    private boolean mayRunAhead;
 
     /// A state machine that has applied `count` commands, the last of which is `last`.
     public static DurableStateMachine upTo(EntryId last, int count) {
@@ -34,6 +35,16 @@ public final class DurableStateMachine implements StateMachine<Integer>, Snapsho
 
     public List<String> words() {
         return words;
+    }
+
+    DurableStateMachine runningAhead() {
+        mayRunAhead = true;
+        return this;
+    }
+
+    @Override
+    public boolean mayRunAhead() {
+        return mayRunAhead;
     }
 
     int restores() {

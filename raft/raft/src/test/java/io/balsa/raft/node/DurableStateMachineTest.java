@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.model.Ballot;
@@ -99,6 +100,41 @@ class DurableStateMachineTest {
 
         assertContinues(machine, "word-2", "word-3", "word-4", "word-5", "word-6", "new");
         assertThat(machine.restores()).isEqualTo(1);
+    }
+
+    /// The member is alone, so its own entries stand in for those that a leader would send again.
+    @Test
+    void skipsWhatItHasAppliedAheadOfItsLog() throws IOException {
+        disk.log(BALLOT, behindAlone(1));
+        var machine = DurableStateMachine.upTo(new EntryId(3, 4), 3).runningAhead();
+
+        try (var node = disk.start(runtime, machine)) {
+            runtime.pass(LocalGroup.LONG.toNanos());
+            var read = node.read(Consistency.LOCAL, () -> true);
+            runtime.run();
+            assertThat(read).isNotDone();
+
+            assertThat(node.propose(UTF_8.encode("word-4"))).isNotDone();
+            assertThat(node.propose(UTF_8.encode("new"))).isNotDone();
+            runtime.run();
+            assertThat(read).isCompleted();
+            assertThat(machine.words()).containsExactly("word-2", "word-3", "word-4", "new");
+        }
+    }
+
+    @Test
+    void stopsIfTheGroupCommitsAnotherEntryThanItHasAppliedAhead() throws IOException {
+        disk.log(BALLOT, behindAlone(1));
+        var machine = DurableStateMachine.upTo(new EntryId(2, 3), 2).runningAhead();
+
+        try (var node = disk.start(runtime, machine)) {
+            runtime.pass(LocalGroup.LONG.toNanos());
+
+            assertThat(node.termination())
+                    .failsWithin(LocalGroup.LONG)
+                    .withThrowableThat()
+                    .withMessageContaining("another history");
+        }
     }
 
     // ---- The contents of its snapshots ----

@@ -4,6 +4,7 @@ import static io.balsa.raft.core.Check.check;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.raft.StateDigest;
 import io.balsa.raft.core.PersistedState;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.MembershipFormat;
@@ -35,6 +36,9 @@ final class AppliedState<R> {
     private final AtomicLong index = new AtomicLong();
     private long term;
 
+    /// The state machine has the commands up to here already, so they are skipped.
+    private EntryId ahead = EntryId.NONE;
+
     /// The results of a batch that [#apply] has yet to pass; null if there are none.
     private @Nullable Iterator<R> batch;
 
@@ -65,6 +69,10 @@ final class AppliedState<R> {
         return null;
     }
 
+    void skipThrough(EntryId applied) {
+        ahead = applied;
+    }
+
     private void moveTo(EntryId last) {
         term = last.term();
         index.set(last.index());
@@ -90,8 +98,9 @@ final class AppliedState<R> {
     }
 
     PeerMessage.AppliedDigest digest() {
+        var state = index() < ahead.index() ? StateDigest.NONE : machine.stateDigest();
         return new PeerMessage.AppliedDigest(
-                entries.firstIndex(), index(), entries.value(), machine.stateDigest(), false);
+                entries.firstIndex(), index(), entries.value(), state, false);
     }
 
     /// Takes a snapshot if one is due.
@@ -113,7 +122,11 @@ final class AppliedState<R> {
 
     /// Whether this entry can be in a batch.
     boolean batches(Entry entry) {
-        return entry.kind() == Entry.Kind.COMMAND && machine.batches(entry);
+        return isNewCommand(entry) && machine.batches(entry);
+    }
+
+    private boolean isNewCommand(Entry entry) {
+        return entry.kind() == Entry.Kind.COMMAND && entry.id().index() > ahead.index();
     }
 
     /// Whether the state machine is ahead of [#index].
@@ -125,7 +138,12 @@ final class AppliedState<R> {
     @Nullable R apply(Entry entry) {
         var id = entry.id();
         check(id.index() == index() + 1, "entries are applied in order, each once");
-        if (entry.kind() == Entry.Kind.COMMAND) {
+        if (id.index() == ahead.index() && !id.equals(ahead)) {
+            throw new IllegalStateException(
+                    "the state machine has applied entry %s, but the group has committed %s: its data is from another history"
+                            .formatted(ahead, id));
+        }
+        if (isNewCommand(entry)) {
             return applyCommand(entry);
         }
         if (entry.kind() == Entry.Kind.MEMBERSHIP) {
@@ -166,7 +184,11 @@ final class AppliedState<R> {
     /// Goes to the state that a state machine on disk has without a snapshot. The membership may
     /// then be ahead, until the log is applied again.
     void reopen() {
-        moveTo(machine.reopen());
+        var last = machine.reopen();
+        if (!last.equals(ahead) || index() >= ahead.index()) {
+            ahead = EntryId.NONE;
+            moveTo(last);
+        }
     }
 
     private void add(Entry entry) {
@@ -178,6 +200,7 @@ final class AppliedState<R> {
     /// Replaces the state by that of a snapshot.
     void restore(SnapshotMetadata snapshot, InputStream content) throws IOException {
         machine.restore(content);
+        ahead = EntryId.NONE;
         observer.onRestore(snapshot);
         moveTo(snapshot.last());
         membership = snapshot.membership();

@@ -200,6 +200,13 @@ public final class Applier<R> {
                 });
     }
 
+    /// The state machine has applied this entry, which the log lacks. As after a rebuild, reads and
+    /// snapshots wait until the lane has reached it. Call this before the lane starts.
+    public void startAhead(EntryId applied) {
+        state.skipThrough(applied);
+        rebuildsThrough = applied.index();
+    }
+
     /// Sets how the leader is asked for its snapshot, when this member's own does not help.
     public void onUnusableSnapshot(Runnable fetchSnapshot) {
         this.fetchSnapshot = fetchSnapshot;

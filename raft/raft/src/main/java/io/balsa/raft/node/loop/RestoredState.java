@@ -18,7 +18,8 @@ import java.io.UncheckedIOException;
 ///
 /// To install a snapshot, a member first makes it the latest one and then resets the log. After a
 /// crash between the two steps, the log does not contain the snapshot's last entry, and recovery
-/// performs the second step.
+/// performs the second step. It does the same for a member's own snapshot that was ahead of its
+/// log.
 ///
 /// The log may even have entries of a later term than the snapshot's last entry: a leader of that
 /// term wrote them only here, and the snapshot's entry was committed later, by a leader of an even
@@ -37,6 +38,17 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
+    }
+
+    /// Where to resume if a state machine has applied this entry, and may run ahead of its log.
+    static EntryId resumable(RaftSetup.Environment environment, EntryId applied) {
+        var log = environment.store().recovery().log();
+        var latest = environment.snapshots().latest();
+        var covered = latest == null ? EntryId.NONE : latest.last();
+        return applied.index() <= Math.max(covered.index(), log.previous().index())
+                        || Found.holds(log, applied)
+                ? applied
+                : covered;
     }
 
     /// @param applied the last entry that a durable state machine has applied
@@ -142,8 +154,8 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
             }
         }
 
-        /// A member applies only entries that are durable in its own log, which keeps them until a
-        /// snapshot covers them.
+        /// Unless it runs ahead, a durable state machine gets only entries that are durable in the
+        /// log, which keeps them until a snapshot covers them.
         private void checkInLog() throws CorruptLogException {
             if (!holds(log, applied)) {
                 var there = applied.index() > log.lastIndex() ? "ends with" : "holds";

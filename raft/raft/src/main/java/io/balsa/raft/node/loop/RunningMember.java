@@ -82,7 +82,8 @@ public final class RunningMember<R> {
                         environment.observer());
         var memory = environment.hosting().memory();
         inbox = new Inbox<>(setup.nodeLimits(), metrics, this::isGathering, this::wakeLoop, memory);
-        var restoredState = RestoredState.of(setup, applied);
+        var resumed = machine.runsAhead() ? RestoredState.resumable(environment, applied) : applied;
+        var restoredState = RestoredState.of(setup, resumed);
         var link =
                 metrics.counting(
                         environment.transport().join(setup.group(), new MessageReceiver()));
@@ -97,6 +98,9 @@ public final class RunningMember<R> {
         var reader = new LogReader(environment, cache, link, this::fail);
         var applier =
                 new Applier<>(setup, restoredState.state(), snapshots, reader, reader, this::fail);
+        if (!resumed.equals(applied)) {
+            applier.startAhead(applied);
+        }
         var divergence = new DivergenceCheck(setup, link, applier, metrics.counterRecorder());
         var writer = new DiskWriter(environment, link, inbox, metrics, this::fail);
 

@@ -206,7 +206,8 @@ final class GuardedMachine<R> implements Machine<R> {
 
     @Override
     public boolean runsAhead() {
-        return !(machine instanceof Durable);
+        return !(machine instanceof Durable durable)
+                || Callbacks.call("mayRunAhead", durable::mayRunAhead);
     }
 
     @Override
