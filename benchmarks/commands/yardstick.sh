@@ -10,8 +10,9 @@
 #   restart    a rolling restart under 500 puts/s: the p99 latency before and during it, and failed puts
 #   big        puts of 100 KiB
 #
-# Only if it is named, because it takes 50 minutes and 30 GB of disk:
+# Only if they are named, because one needs root, and the other 50 minutes and 30 GB of disk:
 #
+#   gray       200 puts and gets a second with mutual TLS, a third at a member whose file system is frozen
 #   replay     what a Kubernetes cluster does to its store, with mutual TLS. It compacts three times, an API server
 #              restarts and lists everything, and the leader is killed
 
@@ -21,24 +22,25 @@ option runs 1 'repetitions of everything; --record keeps the median and the rang
 option nodes 5000 'size of the replayed Kubernetes cluster'
 option etcd-nodes 0 'another size for etcd, to find the largest that each server holds'
 option minutes 20 'length of the replay'
-option plot '' "SVG file for the replay's latency over time"
+option plot '' 'SVG file for the latency over time of gray or replay'
 etcd_option
 
 main() {
   local load
-  local -a loads
+  local -a loads isolated=()
   mapfile -t loads < <(items loads)
   for load in "${loads[@]}"; do
-    [[ $load =~ ^(cold|light|small|k8s|failover|restart|big|replay)$ ]] || usage_error "unknown load '$load'"
+    [[ $load =~ ^(cold|light|small|k8s|failover|restart|big|gray|replay)$ ]] || usage_error "unknown load '$load'"
   done
   require go openssl
+  [[ ${opt[loads]} != *gray* ]] || isolated=(unshare --mount)
   build_balsa
   build_etcd
   (cd "$here/yardstick" && go build -o "$scratch/yardstick" .)
   machine
   printf '\n%-60s %10s %10s\n' '' Balsa "$(etcd_version)"
   for _ in $(seq "${opt[runs]}"); do
-    TMPDIR=$data "$scratch/yardstick" -rounds "${opt[rounds]}" -nodes "${opt[nodes]}" -replay "${opt[minutes]}m" \
+    TMPDIR=$data "${isolated[@]}" "$scratch/yardstick" -rounds "${opt[rounds]}" -nodes "${opt[nodes]}" -replay "${opt[minutes]}m" \
       -nodes-b "${opt[etcd-nodes]}" -plot "${opt[plot]}" -a "$balsa etcd" -b "$etcd" "${loads[@]}"
   done
 }

@@ -77,12 +77,16 @@ func (c *cluster) connect(i int) {
 }
 
 func start(command string, port, size int) *cluster {
-	return startSecure(command, port, size, mutualTLS{})
+	return startIn(scratch(), command, port, size, mutualTLS{})
 }
 
-func startSecure(command string, port, size int, tls mutualTLS) *cluster {
+func scratch() string {
 	dir, err := os.MkdirTemp("", "yardstick")
 	must(err)
+	return dir
+}
+
+func startIn(dir, command string, port, size int, tls mutualTLS) *cluster {
 	c, begin := &cluster{command: command, dir: dir, port: port, tls: tls}, time.Now()
 	c.members, c.clients = make([]*exec.Cmd, size), make([]*clientv3.Client, size)
 	for i := range size {
@@ -97,10 +101,14 @@ func startSecure(command string, port, size int, tls mutualTLS) *cluster {
 
 func (c *cluster) kill(i int) { c.members[i].Process.Kill(); c.members[i].Wait(); c.clients[i].Close() }
 
-func (c *cluster) stop() {
+func (c *cluster) killAll() {
 	for i := range c.members {
 		c.kill(i)
 	}
+}
+
+func (c *cluster) stop() {
+	c.killAll()
 	os.RemoveAll(c.dir)
 }
 

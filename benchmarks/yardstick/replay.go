@@ -20,7 +20,6 @@ var (
 	nodeCount  = flag.Int("nodes", 5000, "size of the Kubernetes cluster that is replayed")
 	nodesOfB   = flag.Int("nodes-b", 0, "another size for the second server")
 	replayTime = flag.Duration("replay", 20*time.Minute, "length of the replay, which has four compaction periods")
-	plotFile   = flag.String("plot", "", "SVG file for the replay's latency over time")
 )
 
 const (
@@ -211,7 +210,7 @@ type figure struct {
 
 // runReplay returns its figures, and the p99 of the writes in each window.
 func runReplay(name, command string, count int, secure mutualTLS) (figures []figure, timeline []float64) {
-	r := &replay{cluster: startSecure(command+" --quota-backend-bytes=8589934592", 24000, 3, secure)}
+	r := &replay{cluster: startIn(scratch(), command+" --quota-backend-bytes=8589934592", 24000, 3, secure)}
 	defer r.stop()
 	r.client, r.slots = r.clientOfAll(), make(chan struct{}, writesInFlightMax)
 	defer r.client.Close()
@@ -259,8 +258,7 @@ func runReplay(name, command string, count int, secure mutualTLS) (figures []fig
 }
 
 func compareReplays(a, b string) {
-	dir, err := os.MkdirTemp("", "certificates")
-	must(err)
+	dir := scratch()
 	defer os.RemoveAll(dir)
 	secure := newMutualTLS(dir)
 	ofA, timelineOfA := runReplay("Balsa", a, *nodeCount, secure)
@@ -268,7 +266,6 @@ func compareReplays(a, b string) {
 	for i, each := range ofA {
 		row("replay, "+each.name, each.value, ofB[i].value)
 	}
-	if *plotFile != "" {
-		must(os.WriteFile(*plotFile, plot(timelineOfA, timelineOfB, ofA[0].value, ofB[0].value), 0o644))
-	}
+	plot(fmt.Sprintf("Replay of %g nodes on Balsa and %g on etcd: p99 of the writes in each %v", ofA[0].value, ofB[0].value, window),
+		*replayTime, []mark{{restartPart, "↑ an API server starts"}, {killPart, "↑ the leader is killed"}}, timelineOfA, timelineOfB)
 }

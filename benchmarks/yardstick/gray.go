@@ -1,0 +1,109 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+)
+
+const (
+	grayRate   = 200
+	grayPhase  = 12 * time.Second
+	grayWindow = time.Second
+)
+
+// A diskFault freezes the file system of one member again and again.
+type diskFault struct {
+	name        string
+	afterLeader int
+	times       int
+	seconds     float64
+}
+
+var diskFaults = []diskFault{
+	{"no disk stalls", 0, 0, 0},
+	{"a follower's disk stalls for 0.4 s", 1, 24, 0.4},
+	{"the leader's disk stalls for 0.4 s", 0, 24, 0.4},
+	{"the leader's disk hangs for 12 s", 0, 1, 12},
+}
+
+func shell(dir, script string) {
+	command := exec.Command("sh", "-ec", script)
+	command.Dir = dir
+	if output, err := command.CombinedOutput(); err != nil {
+		panic(script + ": " + string(output))
+	}
+}
+
+// spread sends a third of the requests to each member, whether it responds or not. It returns their latencies in order.
+func (c *cluster) spread(op operation) (millis []float64, errors float64) {
+	millis = make([]float64, grayRate*grayPhase/time.Second)
+	var requests sync.WaitGroup
+	var failed atomic.Int64
+	begin := time.Now()
+	for n := range millis {
+		due := begin.Add(time.Duration(n) * time.Second / grayRate)
+		time.Sleep(time.Until(due))
+		requests.Go(func() {
+			if op(c.clients[n%3], n, len(millis)) != nil {
+				failed.Add(1)
+			}
+			millis[n] = time.Since(due).Seconds() * 1e3
+		})
+	}
+	requests.Wait()
+	return millis, float64(failed.Load())
+}
+
+// runGray gives each member a file system of its own, so it must run as root, in its own mount namespace.
+func runGray(command string, secure mutualTLS) (figures []figure, timeline []float64) {
+	dir := scratch()
+	defer os.RemoveAll(dir)
+	shell(dir, `for i in 0 1 2; do mkdir $i; truncate -s 4G $i.img; mkfs.ext4 -q $i.img; mount -o loop $i.img $i; done`)
+	defer shell(dir, `umount -l 0 1 2`)
+	c := startIn(dir, command, 24000, 3, secure)
+	defer c.killAll()
+	putAndGet := []operation{put(10000, 256), get()}
+	mixed := func(client *clientv3.Client, n, of int) error { return putAndGet[n%2](client, n, of) }
+	c.run(64, 20*time.Second, mixed)
+	for _, fault := range diskFaults {
+		var freezer sync.WaitGroup
+		victim := (c.leader() + fault.afterLeader) % 3
+		freezer.Go(func() {
+			shell(dir, fmt.Sprintf(`trap 'fsfreeze -u %[1]d; exit' INT TERM
+				for n in $(seq %[2]d); do fsfreeze -f %[1]d; sleep %[3]g; fsfreeze -u %[1]d; sleep 0.05; done`,
+				victim, fault.times, fault.seconds))
+		})
+		millis, errors := c.spread(mixed)
+		freezer.Wait()
+		figures = append(figures, figure{fault.name + ": p99 ms", p99(millis)}, figure{fault.name + ": errors", errors})
+		for inWindow := range slices.Chunk(millis, int(grayRate*grayWindow/time.Second)) {
+			timeline = append(timeline, p99(inWindow))
+		}
+		time.Sleep(3 * time.Second)
+	}
+	return figures, timeline
+}
+
+func compareGray(a, b string) {
+	dir := scratch()
+	defer os.RemoveAll(dir)
+	secure := newMutualTLS(dir)
+	ofA, timelineOfA := runGray(a, secure)
+	ofB, timelineOfB := runGray(b, secure)
+	for i, each := range ofA {
+		row(each.name, each.value, ofB[i].value)
+	}
+	var marks []mark
+	for i, fault := range diskFaults {
+		marks = append(marks, mark{(float64(i) + 0.5) / float64(len(diskFaults)), fault.name})
+	}
+	plot(fmt.Sprintf("One slow disk of three: p99 of the requests in each %v", grayWindow),
+		grayPhase*time.Duration(len(diskFaults)), marks, timelineOfA, timelineOfB)
+}
