@@ -22,6 +22,7 @@ import io.balsa.simulator.property.storage.FilesSurviveCrashes;
 import io.balsa.simulator.property.storage.NoDamageIsServed;
 import io.balsa.simulator.property.storage.OnlyCompactionRemovesHistory;
 import io.balsa.simulator.property.storage.SizesAgree;
+import io.balsa.simulator.property.storage.SlowDisksAreInvisible;
 import io.balsa.simulator.property.storage.SlowReadersKeepTheirValues;
 import io.balsa.simulator.property.storage.SpaceIsReclaimed;
 import io.balsa.simulator.property.storage.ValuesStayReadable;
@@ -50,6 +51,7 @@ public final class ServerSimulation {
     /// Waiting for the cleaning takes another virtual second, so only one run in this many does.
     private static final int RUNS_PER_CLEANUP = 3;
 
+    private static final int RUNS_PER_SLOW_DISK = 3;
     private static final int RUNS_PER_SLOW_READER = 30;
 
     private final Plan plan;
@@ -192,6 +194,9 @@ public final class ServerSimulation {
         properties.add(FilesSurviveCrashes.of(cluster));
         properties.add(new DamageIsRepaired(cluster));
         properties.add(new OnlyCompactionRemovesHistory(cluster));
+        if (context.oneIn(RUNS_PER_SLOW_DISK)) {
+            properties.add(new SlowDisksAreInvisible(cluster, context.random()));
+        }
         if (context.oneIn(RUNS_PER_SLOW_READER)) {
             properties.add(new SlowReadersKeepTheirValues(cluster));
         }

@@ -7,6 +7,7 @@ import io.balsa.simulator.property.storage.FilesSurviveCrashes;
 import io.balsa.simulator.property.storage.NoDamageIsServed;
 import io.balsa.simulator.property.storage.OnlyCompactionRemovesHistory;
 import io.balsa.simulator.property.storage.SizesAgree;
+import io.balsa.simulator.property.storage.SlowDisksAreInvisible;
 import io.balsa.simulator.property.storage.SlowReadersKeepTheirValues;
 import io.balsa.simulator.property.storage.SpaceIsReclaimed;
 import io.balsa.simulator.property.storage.ValuesStayReadable;
@@ -30,6 +31,36 @@ class StorageBugsTest {
                         "snapshot/IndexView",
                         new Change("upkeep.sync();", "")),
                 FilesSurviveCrashes.class);
+    }
+
+    @Test
+    void findsAMemberThatWaitsForItsOwnDisk() throws Exception {
+        BUGS.assertFound(
+                PlantedBug.inCore(
+                        "a member applies only what its disk has",
+                        "Outbox",
+                        new Change(" || state.runsAhead()", "")),
+                SlowDisksAreInvisible.class);
+    }
+
+    @Test
+    void findsAReceiptThatWaitsForTheBallot() throws Exception {
+        BUGS.assertFound(
+                PlantedBug.inCore(
+                        "a member that cannot store its term gets no entries",
+                        "Outbox",
+                        new Change("Buffered unused -> false", "Buffered unused -> true")),
+                SlowDisksAreInvisible.class);
+    }
+
+    @Test
+    void findsARevisionThatIsNotWrittenBehind() throws Exception {
+        BUGS.assertFound(
+                inStore(
+                        "applying writes to the disk",
+                        "files/RevisionFiles",
+                        new Change("buffered >= bufferedBytesMax", "true")),
+                SlowDisksAreInvisible.class);
     }
 
     @Test

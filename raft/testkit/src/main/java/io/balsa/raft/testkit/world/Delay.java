@@ -15,6 +15,10 @@ public record Delay(long minNanos, long meanExtraNanos) {
         return minNanos + (long) (meanExtraNanos * random.nextExponential());
     }
 
+    public long meanNanos() {
+        return minNanos + meanExtraNanos;
+    }
+
     public Delay times(int factor) {
         return new Delay(minNanos * factor, meanExtraNanos * factor);
     }

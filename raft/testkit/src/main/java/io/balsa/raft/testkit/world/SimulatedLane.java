@@ -54,6 +54,10 @@ final class SimulatedLane implements Lane {
         return writes && woken && !closed;
     }
 
+    void forgetWrites() {
+        writes = false;
+    }
+
     String name() {
         return name;
     }

@@ -78,6 +78,13 @@ public final class SimulatedRuntime implements NodeRuntime {
         }
     }
 
+    /// Lets the lanes with this name run despite a hanging disk, until they write again.
+    public void forgetWrites(String name) {
+        lanes.stream()
+                .filter(lane -> lane.name().equals(name))
+                .forEach(SimulatedLane::forgetWrites);
+    }
+
     /// Continues the process, like SIGCONT.
     public void resume() {
         paused = false;
