@@ -53,6 +53,23 @@ class SlowMemberTest {
         assertThat(new StoreClient(members, slow).get("key", revision)).isEqualTo("acknowledged");
     }
 
+    /// Its own log is complete as far as it knows, and the leader soon commits that.
+    @Test
+    void afterACrashItServesNothingOlderThanBefore() {
+        var slow = members.followers(servers).getFirst();
+        use(slow, 1);
+        slow.host().machine().hangDisk();
+        use(slow, 1_000);
+        var before = slow.running().replica().revision();
+
+        slow.crash();
+        slow.host().machine().unhangDisk();
+        slow.start();
+        members.runUntil(() -> slow.isUp() && slow.running().member().store().hasCaughtUp());
+
+        assertThat(slow.running().replica().revision()).isEqualTo(before);
+    }
+
     /// Puts and gets every 10 ms, and returns the longest time that one took.
     private Duration use(SimulatedServer server, int times) {
         var client = new StoreClient(members, server);

@@ -79,10 +79,9 @@ class KeyValueBugsTest {
     void readOfAnEmptyStore() throws Exception {
         BUGS.assertFound(
                 PlantedBug.inService(
-                        "a member without data serves reads before it has caught up",
+                        "a member serves reads before it has caught up",
                         "store/CatchUp",
-                        new Change("if (now.logTrust() == LogTrust.PROVEN", "if (true"),
-                        new Change("&& needed > 0", "")),
+                        new Change("return wasCurrent;", "return true;")),
                 NoObsoleteReads.class);
     }
 

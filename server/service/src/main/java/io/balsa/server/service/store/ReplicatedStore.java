@@ -102,7 +102,7 @@ public final class ReplicatedStore {
         this.store = store;
         this.deadlines = deadlines;
         this.options = options;
-        this.catchUp = new CatchUp(node.state(), store::needsBump, this::readAfterBump);
+        this.catchUp = new CatchUp(this::readAfterBump);
     }
 
     // ---- For clients ----
@@ -417,7 +417,7 @@ public final class ReplicatedStore {
     /// Whether this member has caught up with its cluster at least once since startup. Until then,
     /// its data and users may be arbitrarily stale.
     public boolean hasCaughtUp() {
-        return catchUp.isDone(node::state);
+        return catchUp.isDone();
     }
 
     /// Changes these [Options] for later requests. A command carries its limits, so all members

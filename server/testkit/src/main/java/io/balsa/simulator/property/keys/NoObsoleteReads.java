@@ -15,13 +15,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.Map;
 
-/// A member that starts without data, because it is new or has lost or quarantined it, serves no
-/// read from the states that it passes while it catches up. Even a serializable read sees all that
-/// was committed before that start.
+/// A member serves no read from the states that it passes while it catches up after a start. Even a
+/// serializable read sees all that was committed before that start.
 public final class NoObsoleteReads implements Property {
     private final SimulatedCluster cluster;
 
-    /// The cluster's revision when a member last started without data.
+    /// The cluster's revision when a member last started.
     private final Map<Replica, Long> revisionsAtStart = new HashMap<>();
 
     /// A machine that gets an older copy of its data may be an earlier member again.
@@ -34,10 +33,8 @@ public final class NoObsoleteReads implements Property {
     }
 
     private void onStart(SimulatedServer member) {
-        if (member.state().lastEntry().index() == 0) {
-            revisionsAtStart.put(
-                    new Replica(member.address(), member.id()), cluster.ledger().revision());
-        }
+        revisionsAtStart.put(
+                new Replica(member.address(), member.id()), cluster.ledger().revision());
     }
 
     private @Nullable CallObserver observe(CallObserver.Start call) {
@@ -59,7 +56,7 @@ public final class NoObsoleteReads implements Property {
             cluster.world()
                     .fail(
                             getClass(),
-                            "%s started without data at revision %d, and serves revision %d"
+                            "%s started at revision %d, and serves revision %d"
                                     .formatted(member, needed, revision));
         }
     }
