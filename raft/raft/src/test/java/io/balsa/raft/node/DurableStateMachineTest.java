@@ -122,10 +122,13 @@ class DurableStateMachineTest {
         }
     }
 
-    @Test
-    void stopsIfTheGroupCommitsAnotherEntryThanItHasAppliedAhead() throws IOException {
+    /// As after a forced recovery. No new command may be skipped.
+    @ParameterizedTest
+    @CsvSource({"2, 3", "4, 3", "2, 100"})
+    void stopsIfTheGroupCommitsOtherEntriesThanItHasAppliedAhead(long term, long index)
+            throws IOException {
         disk.log(BALLOT, behindAlone(1));
-        var machine = DurableStateMachine.upTo(new EntryId(2, 3), 2).runningAhead();
+        var machine = DurableStateMachine.upTo(new EntryId(term, index), 2).runningAhead();
 
         try (var node = disk.start(runtime, machine)) {
             runtime.pass(LocalGroup.LONG.toNanos());

@@ -138,7 +138,9 @@ final class AppliedState<R> {
     @Nullable R apply(Entry entry) {
         var id = entry.id();
         check(id.index() == index() + 1, "entries are applied in order, each once");
-        if (id.index() == ahead.index() && !id.equals(ahead)) {
+        if (id.index() < ahead.index()
+                ? id.term() > ahead.term()
+                : id.index() == ahead.index() && !id.equals(ahead)) {
             throw new IllegalStateException(
                     "the state machine has applied entry %s, but the group has committed %s: its data is from another history"
                             .formatted(ahead, id));

@@ -448,8 +448,14 @@ final class EventLoop<R> {
                 && receive.bytes() > 0
                 && receive.message() instanceof PeerMessage.Protocol
                 && ((host.memory().isExhausted() && !lanes.writer().isIdle())
-                        || ((apply == ApplyState.STALLED || !lanes.applier().isIntact())
+                        || ((apply == ApplyState.STALLED || isRebuildingFromItsLog())
                                 && host.isLogFull()));
+    }
+
+    /// A state machine that has started ahead of the log needs the leader's entries instead.
+    private boolean isRebuildingFromItsLog() {
+        var applier = lanes.applier();
+        return !applier.isIntact() && applier.appliedIndex() <= raft.commitIndex();
     }
 
     private void dispatch(Inbox.Item<R> item) {
