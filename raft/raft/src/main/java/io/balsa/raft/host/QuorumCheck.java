@@ -180,6 +180,6 @@ final class QuorumCheck {
         return state.apply() == RaftState.ApplyState.APPLYING
                 && state.disk() == DiskState.WRITABLE
                 && state.logTrust() == LogTrust.PROVEN
-                && state.lastEntry().index() >= probe.index;
+                && state.log().durableIndex() >= probe.index;
     }
 }
