@@ -369,7 +369,7 @@ public final class Applier<R> {
         }
     }
 
-    /// Begins shutdown. Remaining work may be abandoned, because the log has all entries. Aborts a
+    /// Begins shutdown. Remaining work may be abandoned, because a quorum has all entries. Aborts a
     /// snapshot restore immediately. Can be called on any thread.
     ///
     /// @param isLate whether the grace period has expired

@@ -64,7 +64,7 @@ record Lanes<R>(
     boolean closeLog() {
         if (!writer.closeWithin(CLOSE_NANOS_MAX)) {
             LOG.error(
-                    "the disk is not responding: abandoned {}, which was never acknowledged",
+                    "the disk is not responding: abandoned {}, on which no commit relies",
                     writer.current());
             return false;
         }

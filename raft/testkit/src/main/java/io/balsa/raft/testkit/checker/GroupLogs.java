@@ -79,7 +79,7 @@ public final class GroupLogs {
     }
 
     /// Whether `entry` can no longer be lost. The leader that commits it may not have announced
-    /// that: it may crash in the same step, and it applies nothing that its own disk lacks.
+    /// that: it may crash in the same step.
     public boolean isCommitted(MembershipEntry entry) {
         return committed.contains(entry.id()) || isOnQuorum(entry.id(), entry.membership());
     }

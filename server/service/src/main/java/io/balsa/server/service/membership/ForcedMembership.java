@@ -28,7 +28,7 @@ import java.util.TreeSet;
 ///
 /// It appends a membership that no quorum has agreed to, in a term of its own. That commits the
 /// whole log: a member cannot tell which of its last entries were committed, and keeping them loses
-/// no acknowledged write that it has. Raft cannot protect this history from the old members, so the
+/// no acknowledged write in that log. Raft cannot protect this history from the old members, so the
 /// caller must first give the member a cluster id that they reject. Clients may have seen writes
 /// that this member lacks, so a bump of the revision is required.
 public final class ForcedMembership {
