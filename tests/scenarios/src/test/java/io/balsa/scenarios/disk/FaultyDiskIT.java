@@ -233,12 +233,13 @@ class FaultyDiskIT {
         probe(cluster.without(faulty).getFirst()).put("key", "hanging");
 
         assertFailsOver(faulty, "second");
-        cluster.awaitResponse(faulty, "/health", 503, "\"disk\":\"stalled\"");
+        cluster.awaitResponse(faulty, "/health", 200, "\"disk\":\"stalled\"");
         cluster.awaitLog(faulty, "the disk has been stalled for");
 
-        disk(faulty).thaw();
-        cluster.awaitResponse(faulty, "/health", 200, "\"status\":\"healthy\"");
         cluster.awaitValue(faulty, "key", "second");
+
+        disk(faulty).thaw();
+        cluster.awaitResponse(faulty, "/cluster/health", 200, "\"status\":\"HEALTHY\"");
     }
 
     /// Deletes fill the log, and need no space in the revision files.

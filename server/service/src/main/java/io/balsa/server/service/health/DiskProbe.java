@@ -1,5 +1,6 @@
 package io.balsa.server.service.health;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.spi.DiskFullException;
@@ -13,14 +14,14 @@ import java.util.concurrent.CompletableFuture;
 
 /// Checks the data directory's disk by writing one byte durably.
 ///
-/// A full disk counts as healthy, because reads still work and a restart would not free space.
+/// A full, slow or hung disk is no problem, because the member may still serve, and a restart would
+/// not help.
 ///
-/// It writes at most once per second and never concurrently; other callers get the latest result. A
-/// hung disk counts as failed.
+/// It writes at most once per second and never concurrently; other callers get the latest result.
 public final class DiskProbe {
 
     private static final long FRESH_NANOS = SECONDS.toNanos(1);
-    private static final long TIMEOUT_NANOS = SECONDS.toNanos(2);
+    private static final long TIMEOUT_NANOS = MILLISECONDS.toNanos(250);
 
     private final Target file;
     private final ServiceRuntime runtime;
@@ -43,14 +44,17 @@ public final class DiskProbe {
         this.runtime = runtime;
     }
 
-    /// The problem with the disk, or empty if healthy. Completes within two seconds, never
-    /// exceptionally.
+    /// Why the disk cannot be written, or empty. Completes promptly, never exceptionally.
     public CompletableFuture<Optional<String>> problem() {
         return runtime.scheduler()
-                .completeOnTimeout(
-                        current().copy(),
-                        Optional.of("the disk has not finished a small write for two seconds"),
-                        TIMEOUT_NANOS);
+                .completeOnTimeout(current().copy(), Optional.empty(), TIMEOUT_NANOS);
+    }
+
+    /// Whether the latest write has been waiting for the disk for a while.
+    public synchronized boolean isWaiting() {
+        return latest != null
+                && !latest.isDone()
+                && runtime.scheduler().nanoTime() - begun > TIMEOUT_NANOS;
     }
 
     private synchronized CompletableFuture<Optional<String>> current() {

@@ -48,7 +48,11 @@ public record HealthRoutes(Member member, boolean showsDetails) {
         var counts = member.checkResults();
         var isAlive =
                 new HealthChecks(
-                        "livez", List.of(new Check("disk", this::diskProblem), localRead), counts);
+                        "livez",
+                        List.of(
+                                new Check("disk", member.diskProbe()::problem),
+                                new Check("serializable_read", this::applyProblem)),
+                        counts);
         var isReady =
                 new HealthChecks(
                         "readyz",
@@ -104,14 +108,16 @@ public record HealthRoutes(Member member, boolean showsDetails) {
                         : Optional.empty());
     }
 
-    private CompletionStage<Optional<String>> diskProblem() {
-        return member.diskProbe()
+    /// A restart does not help an apply thread that waits for the disk.
+    private CompletionStage<Optional<String>> applyProblem() {
+        var disk = member.diskProbe();
+        var _ = disk.problem();
+        return member.applyProbe()
                 .problem()
-                .thenApply(probed ->
-                        member.store().state().disk() == DiskState.STALLED
-                                ? Optional.of(
-                                        "the disk is stalled: a write to the log has not completed")
-                                : probed);
+                .thenApply(problem ->
+                        problem.filter(_ ->
+                                !disk.isWaiting()
+                                        && member.store().state().disk() != DiskState.STALLED));
     }
 
     /// `GET /health`, as in etcd: 200 if the member works, no alarm is active and the cluster
@@ -123,9 +129,10 @@ public record HealthRoutes(Member member, boolean showsDetails) {
     private CompletionStage<HttpResponse> health(HttpRequest request) {
         var isLocal = request.parameter("serializable").orElse("").equals("true");
         var excluded = List.of(request.parameter("exclude").orElse("").split(","));
-        return diskProblem()
+        return member.diskProbe()
+                .problem()
                 .thenCombine(
-                        member.applyProbe().problem(),
+                        applyProblem(),
                         (ofDisk, ofApply) -> ofDisk.or(() -> ofApply).or(() -> alarm(excluded)))
                 .thenCompose(
                         own -> own.isPresent() || isLocal ? completedStage(own) : clusterProblem())

@@ -2,6 +2,7 @@ package io.balsa.server.api.admin.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.simulator.cluster.SimulatedServer;
@@ -37,6 +38,24 @@ class HealthRoutesTest {
         assertThat(http.json(server, "/ready").at("/details/last_error").asText()).isNotBlank();
         assertThat(http.get(server, "/ready?status")).startsWith("503 {\"ready\":false");
         assertThat(http.json(server, "/status").get("role").asText()).isEqualTo("Standalone");
+    }
+
+    @Test
+    void aHungDiskIsNoReasonForARestart() {
+        var slow = members.three().getLast();
+        slow.host().machine().hangDisk();
+        new StoreClient(members, slow).put("key", "value");
+        members.advance(Duration.ofSeconds(2));
+
+        assertThat(http.get(slow, "/health")).startsWith("200 ").contains("stalled");
+        assertThat(http.get(slow, "/readyz")).startsWith("200 ");
+
+        slow.running().process().control().stall("apply", Duration.ofMinutes(1).toNanos());
+        new StoreClient(members, members.cluster().members().getFirst()).put("key", "other");
+        members.advance(Duration.ofSeconds(1));
+
+        assertThat(http.get(slow, "/livez")).isEqualTo("200 ok\n");
+        assertThat(http.get(slow, "/readyz")).startsWith("503 ");
     }
 
     @Test
