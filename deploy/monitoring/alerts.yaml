@@ -43,6 +43,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: A member of cluster {{ $labels.job }} has a full or stalled disk.
+      - alert: BalsaMemberSlow
+        expr: max by (namespace, job) (balsa_health_problems{kind="member_slow"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A member of cluster {{ $labels.job }} has a much slower disk than the others.
       - alert: BalsaDamagedFiles
         expr: max by (namespace, job) (balsa_health_problems{kind="files_damaged"}) > 0
         for: 10m

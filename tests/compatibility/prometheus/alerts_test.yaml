@@ -103,6 +103,7 @@ tests:
       - {series: 'balsa_health_problems{job="balsa", instance="a", kind="no_space"}', values: 1x70 0+0x9}
       - {series: 'balsa_health_problems{job="balsa", instance="a", kind="members_diverged"}', values: 1x70 0+0x9}
       - {series: 'balsa_health_problems{job="balsa", instance="a", kind="disk_not_writable"}', values: 1x70 0+0x9}
+      - {series: 'balsa_health_problems{job="balsa", instance="a", kind="member_slow"}', values: 1x70 0+0x9}
       - {series: 'balsa_health_problems{job="balsa", instance="a", kind="files_damaged"}', values: 1x70 0+0x9}
       - {series: 'balsa_health_problems{job="balsa", instance="a", kind="quota_nearly_reached"}', values: 1x70 0+0x9}
       - {series: 'balsa_health_problems{job="balsa", instance="a", kind="disk_nearly_full"}', values: 1x70 0+0x9}
@@ -124,6 +125,7 @@ tests:
           - {labels: '{alertname="BalsaNoSpace", job="balsa"}', value: 1}
           - {labels: '{alertname="BalsaDiverged", job="balsa"}', value: 1}
           - {labels: '{alertname="BalsaDiskNotWritable", job="balsa"}', value: 1}
+          - {labels: '{alertname="BalsaMemberSlow", job="balsa"}', value: 1}
           - {labels: '{alertname="BalsaDamagedFiles", job="balsa"}', value: 1}
           - {labels: '{alertname="BalsaQuotaNearlyReached", job="balsa"}', value: 1}
           - {labels: '{alertname="BalsaDiskNearlyFull", job="balsa"}', value: 1}

@@ -41,6 +41,16 @@ public final class Histogram {
         return maxNanos;
     }
 
+    /// The measurements that were added after `earlier`, a histogram of the same recorder. The
+    /// maximum is that of all.
+    public Histogram since(Histogram earlier) {
+        var later = counts.clone();
+        for (var bucket = 0; bucket < Math.min(later.length, earlier.counts.length); bucket++) {
+            later[bucket] -= earlier.counts[bucket];
+        }
+        return new Histogram(later, totalNanos - earlier.totalNanos, maxNanos);
+    }
+
     /// A percentile (0 to 100) in nanoseconds, at most one sixteenth too large; 0 if nothing was
     /// measured.
     public long nanosAtPercentile(double percentile) {

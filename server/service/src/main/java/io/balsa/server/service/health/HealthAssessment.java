@@ -46,6 +46,8 @@ final class HealthAssessment {
             "Stop it, run 'balsa member remove %s', and let it join again with an empty data"
                     + " directory.";
 
+    private static final String CHECK_DISK = "Check the disk, and other processes that use it.";
+
     private static final String REGAIN_QUORUM =
             "Restart or reconnect members until a majority of the voters is up with its data. If"
                     + " that data is lost, stop all members, start the one with the highest last"
@@ -380,7 +382,16 @@ final class HealthAssessment {
 
     private void checkState(ClusterHealth.Member member) {
         var id = MemberId.of(member.getId());
+        var slowness = SlowDisks.describe(id, view.reports());
+        if (slowness != null) {
+            add(Kind.MEMBER_SLOW, id, "has a slow disk: " + slowness, CHECK_DISK);
+        }
         switch (member.getState()) {
+            case DISK_STALLED -> {
+                if (slowness == null) { // Otherwise it would come and go with each fsync.
+                    add(Kind.DISK_NOT_WRITABLE, id, "has a stalled disk", CHECK_DISK);
+                }
+            }
             case UP, STATE_UNSPECIFIED, UNRECOGNIZED -> {}
             case ISOLATED -> addIsolated(id, hasQuorum() ? REPLACE.formatted(id) : REGAIN_QUORUM);
             case UNREACHABLE ->
@@ -405,12 +416,6 @@ final class HealthAssessment {
                             id,
                             "has a full disk",
                             "Free disk space. The member then recovers automatically.");
-            case DISK_STALLED ->
-                    add(
-                            Kind.DISK_NOT_WRITABLE,
-                            id,
-                            "has a stalled disk",
-                            "Check the disk, and other processes that use it.");
         }
     }
 

@@ -1,6 +1,7 @@
 package io.balsa.server.service.health;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static java.util.stream.Collectors.joining;
 
@@ -10,6 +11,7 @@ import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.server.service.backup.ContinuousBackup;
 import io.balsa.server.service.backup.archive.Timeline.Notice;
 import io.balsa.server.service.health.PeerReports.Known;
@@ -54,6 +56,7 @@ public final class HealthMonitor {
     private final ReplicatedStore store;
     private final LeaderPresence presence;
     private final UpkeepTask upkeep;
+    private final Supplier<Histogram> fsyncs;
     private final @Nullable ContinuousBackup backups;
     private final int priority;
     private final ReportTransport transport;
@@ -67,6 +70,8 @@ public final class HealthMonitor {
     private volatile Map<String, Double> samples = Map.of();
     private volatile StoreUsage usage = StoreUsage.EMPTY;
     private volatile int damagedFiles;
+    private volatile long fsyncP99Micros;
+    private volatile long fsyncTotalMicros;
     private volatile String whyNoLeader = "";
     private volatile List<String> droppedEntries = List.of();
     private volatile boolean isMeasuring;
@@ -77,21 +82,23 @@ public final class HealthMonitor {
     private volatile Map<MemberId, ClusterView.Streak> streaks = Map.of();
 
     // Confined to the scheduler thread.
-    private final ArrayDeque<Commit> commits = new ArrayDeque<>();
+    private final ArrayDeque<Sample> recent = new ArrayDeque<>();
     private final VerdictLog log = new VerdictLog();
     private List<?> sentSummary = List.of();
     private long polls;
 
-    private record Commit(long nanos, long index) {}
+    private record Sample(long nanos, long commitIndex, Histogram fsyncs) {}
 
     /// Starts to exchange reports, until the scheduler shuts down.
     ///
+    /// @param fsyncs the latencies of all fsyncs of the log
     /// @param backups null without a continuous backup
     public HealthMonitor(
             ReplicatedStore store,
             PeerReports peers,
             LeaderPresence presence,
             UpkeepTask upkeep,
+            Supplier<Histogram> fsyncs,
             @Nullable ContinuousBackup backups,
             ReportTransport transport,
             RaftSetup<?> raft,
@@ -100,6 +107,7 @@ public final class HealthMonitor {
         this.peers = peers;
         this.presence = presence;
         this.upkeep = upkeep;
+        this.fsyncs = fsyncs;
         this.backups = backups;
         this.transport = transport;
         this.priority = raft.options().priority();
@@ -213,7 +221,7 @@ public final class HealthMonitor {
         var isDue = polls++ % POLLS_PER_REPORT == 0;
         if (isDue) {
             peers.retain(state.membership().members());
-            recordCommit(state.commitIndex());
+            sample(state.commitIndex());
             measureStore();
         }
         var view = state.member().equals(state.leader()) ? view(state) : null;
@@ -231,12 +239,15 @@ public final class HealthMonitor {
         }
     }
 
-    private void recordCommit(long index) {
-        var now = runtime.scheduler().nanoTime();
-        commits.addLast(new Commit(now, index));
-        while (now - commits.getFirst().nanos >= LAG_NANOS) {
-            overdueIndex = commits.removeFirst().index;
+    private void sample(long commitIndex) {
+        var now = new Sample(runtime.scheduler().nanoTime(), commitIndex, fsyncs.get());
+        recent.addLast(now);
+        while (now.nanos - recent.getFirst().nanos >= LAG_NANOS) {
+            overdueIndex = recent.removeFirst().commitIndex;
         }
+        var latest = now.fsyncs.since(recent.getFirst().fsyncs);
+        fsyncP99Micros = NANOSECONDS.toMicros(latest.nanosAtPercentile(99));
+        fsyncTotalMicros = NANOSECONDS.toMicros(latest.totalNanos());
     }
 
     private void measureStore() {
@@ -257,6 +268,8 @@ public final class HealthMonitor {
                         .setState(ownState(state))
                         .setAppliedIndex(state.appliedIndex())
                         .setPriority(priority)
+                        .setFsyncP99Micros(fsyncP99Micros)
+                        .setFsyncTotalMicros(fsyncTotalMicros)
                         .putAllSamples(samples)
                         .addAllDroppedEntries(droppedEntries)
                         .setWaitsForValue(store.isWaitingForValue())

@@ -190,7 +190,15 @@ public final class Member implements AutoCloseable {
                         store, () -> latest.quota(), upkeep, node.switches(), scheduler);
         this.health =
                 new HealthMonitor(
-                        store, peers, leaderPresence, upkeep, backups, transport, raft, runtime);
+                        store,
+                        peers,
+                        leaderPresence,
+                        upkeep,
+                        node::diskWrites,
+                        backups,
+                        transport,
+                        raft,
+                        runtime);
         this.autopilot =
                 new Autopilot(
                         settings.autopilot(),
