@@ -19,9 +19,9 @@ public interface Durable extends OnDisk {
     EntryId applied() throws Exception;
 
     /// Whether it may apply committed commands before the member's own log has them, so that a slow
-    /// log delays no caller. A crash can then leave it ahead of the log. The member starts all the
-    /// same, and lets reads wait until the leader has sent the missing entries. So it no longer
-    /// notices at the start that its log was lost. Thread-safe.
+    /// log delays no caller. A crash can then leave it ahead of the log. The member still starts,
+    /// and lets reads wait until the leader has sent the missing entries. So it no longer notices
+    /// at the start that its log was lost. Thread-safe.
     default boolean mayRunAhead() {
         return false;
     }

@@ -75,7 +75,8 @@ class PlantedBugsExhaustiveTest {
                                 "LeaderState",
                                 new Change(
                                         "follower.onBuffered(receipt.index(), state.now());",
-                                        "follower.onMatched(receipt.index(), state.now()); advanceCommit();")),
+                                        "follower.onMatched(receipt.index(), state.now());"
+                                                + " advanceCommit();")),
                         Requests.PROPOSALS_ONLY,
                         "CommittedStays"));
     }

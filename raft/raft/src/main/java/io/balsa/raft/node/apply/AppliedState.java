@@ -142,7 +142,8 @@ final class AppliedState<R> {
                 ? id.term() > ahead.term()
                 : id.index() == ahead.index() && !id.equals(ahead)) {
             throw new IllegalStateException(
-                    "the state machine has applied entry %s, but the group has committed %s: its data is from another history"
+                    ("the state machine has applied entry %s, but the group has committed %s:"
+                                    + " its data is from another history")
                             .formatted(ahead, id));
         }
         if (isNewCommand(entry)) {
