@@ -74,8 +74,9 @@ class BackupDownloadTest {
         var disk = new MemoryDisk();
         var file = disk.grow("backup");
 
-        compact(fillWith("c"));
-        fillWith("d");
+        fillWith("c"); // So much dies that every file is cleaned, wherever it ends.
+        compact(fillWith("d"));
+        fillWith("e");
         members.await(() -> files().pinnedBytes() >= 2L * KEYS * VALUE_BYTES);
         file.append(part.getBlob().asReadOnlyByteBuffer());
         while (part.getRemainingBytes() > 0) {
