@@ -148,7 +148,7 @@ public record Requirement(Predicate<Rights> permits, boolean isLinearizable) {
                     toList(keysOf(status.getID(), ledger));
             case LeaseStatusRequest status when status.getKeys() ->
                     toList(keysOf(status.getId(), ledger));
-            case LeaseLeasesRequest _ -> toRead(KeyRange.ALL, true);
+            case LeaseLeasesRequest _ -> toRead(KeyRange.ALL, false); // It needs no leader.
             default -> linearizable(Rights::isUser);
         };
     }
