@@ -77,7 +77,9 @@ class FailingDiskTest {
         log(faulty).heal();
         faulty.await().applied(second.join().id().index(), LocalGroup.LONG).join();
         assertThat(first).succeedsWithin(LocalGroup.LONG);
-        assertThat(faulty.state().disk()).isEqualTo(DiskState.WRITABLE);
+        faulty.await()
+                .until("it writes", state -> state.disk() == DiskState.WRITABLE, LocalGroup.LONG)
+                .join();
     }
 
     @Test

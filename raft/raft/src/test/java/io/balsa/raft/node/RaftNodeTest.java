@@ -171,7 +171,7 @@ class RaftNodeTest {
     @Test
     void stopsWhenALaneDiesOfAnError() throws Exception {
         var leader = awaitLeader();
-        requireNonNull(stores.get(leader.state().member()), "it runs").isOutOfMemory = true;
+        stores.values().forEach(store -> store.isOutOfMemory = true); // So no quorum commits.
 
         var response = leader.propose(UTF_8.encode("too much"));
 
