@@ -96,6 +96,7 @@ public final class VirtualMembers implements AfterEachCallback {
         var _ =
                 KVGrpc.newBlockingStub(channel(last))
                         .range(RangeRequest.newBuilder().setKey(copyFromUtf8("a")).build());
+        advance(Duration.ofSeconds(1)); // Now it publishes its name and its quota.
         members.subList(0, 2).forEach(this::stopWithoutTransfer);
         await(() -> last.state().leader() == null);
         return last;
