@@ -15,14 +15,12 @@ public interface Durable extends OnDisk {
     /// the latest snapshot is later, the state is restored from that.
     ///
     /// If the log ends before this entry, or has another at its index, the member does not start,
-    /// because data was lost or restored from an older copy; but see [#mayRunAhead].
+    /// because data was lost or restored from an older copy; but see [RunningAhead].
     EntryId applied() throws Exception;
 
-    /// Whether it may apply committed commands before the member's own log has them, so that a slow
+    /// One that may apply committed commands before the member's own log has them, so that a slow
     /// log delays no caller. A crash can then leave it ahead of the log. The member still starts,
     /// and lets reads wait until the leader has sent the missing entries. So it no longer notices
-    /// at the start that its log was lost. Thread-safe.
-    default boolean mayRunAhead() {
-        return false;
-    }
+    /// at the start that its log was lost.
+    interface RunningAhead extends Durable {}
 }

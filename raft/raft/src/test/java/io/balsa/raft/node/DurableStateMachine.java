@@ -17,11 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Remembers every command on its own disk, which survives the member.
-public final class DurableStateMachine implements StateMachine<Integer>, Snapshotting, Durable {
+public class DurableStateMachine implements StateMachine<Integer>, Snapshotting, Durable {
     private final List<String> words = new ArrayList<>();
     private EntryId applied = EntryId.NONE;
     private int restores;
-    private boolean mayRunAhead;
 
     /// A state machine that has applied `count` commands, the last of which is `last`.
     public static DurableStateMachine upTo(EntryId last, int count) {
@@ -37,15 +36,15 @@ public final class DurableStateMachine implements StateMachine<Integer>, Snapsho
         return words;
     }
 
+    /// A copy that may run ahead of the log.
     DurableStateMachine runningAhead() {
-        mayRunAhead = true;
-        return this;
+        DurableStateMachine copy = new Ahead();
+        copy.words.addAll(words);
+        copy.applied = applied;
+        return copy;
     }
 
-    @Override
-    public boolean mayRunAhead() {
-        return mayRunAhead;
-    }
+    private static final class Ahead extends DurableStateMachine implements RunningAhead {}
 
     int restores() {
         return restores;

@@ -206,8 +206,7 @@ final class GuardedMachine<R> implements Machine<R> {
 
     @Override
     public boolean runsAhead() {
-        return !(machine instanceof Durable durable)
-                || Callbacks.call("mayRunAhead", durable::mayRunAhead);
+        return !(machine instanceof Durable) || machine instanceof Durable.RunningAhead;
     }
 
     @Override
