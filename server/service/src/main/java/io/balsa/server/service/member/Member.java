@@ -81,6 +81,8 @@ public final class Member implements AutoCloseable {
     /// A member that is further behind does not accept its first clients yet.
     private static final long LAG_NANOS = MILLISECONDS.toNanos(100);
 
+    private static final int SETBACKS_MAX = 3;
+
     private final MemberSettings settings;
     private final MemberEnvironment environment;
     private final Scheduler scheduler;
@@ -356,12 +358,14 @@ public final class Member implements AutoCloseable {
             return completedFuture(true);
         }
         var isTime = new CompletableFuture<Boolean>();
-        completeOnceCaughtUpOrStuck(isTime, Long.MAX_VALUE);
+        completeOnceCaughtUpOrStuck(isTime, Long.MAX_VALUE, SETBACKS_MAX);
         return isTime;
     }
 
-    /// Entries arrive while a read waits, so it reads again until that is quick, or no quicker.
-    private void completeOnceCaughtUpOrStuck(CompletableFuture<Boolean> isTime, long lastNanos) {
+    /// Entries arrive while a read waits, so it reads again until that is quick, or keeps being no
+    /// quicker, as with a distant leader.
+    private void completeOnceCaughtUpOrStuck(
+            CompletableFuture<Boolean> isTime, long bestNanos, int setbacksLeft) {
         var before = progress();
         var start = scheduler.nanoTime();
         var _ =
@@ -369,9 +373,12 @@ public final class Member implements AutoCloseable {
                         .whenComplete((_, failure) -> {
                             var nanos = scheduler.nanoTime() - start;
                             if (failure != null && progress() > before) {
-                                completeOnceCaughtUpOrStuck(isTime, Long.MAX_VALUE);
-                            } else if (failure == null && nanos > LAG_NANOS && nanos < lastNanos) {
-                                completeOnceCaughtUpOrStuck(isTime, nanos);
+                                completeOnceCaughtUpOrStuck(isTime, Long.MAX_VALUE, SETBACKS_MAX);
+                            } else if (failure == null && nanos > LAG_NANOS && setbacksLeft > 0) {
+                                completeOnceCaughtUpOrStuck(
+                                        isTime,
+                                        Math.min(nanos, bestNanos),
+                                        setbacksLeft - (nanos < bestNanos ? 0 : 1));
                             } else {
                                 isTime.complete(true);
                             }
