@@ -23,6 +23,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.FileFilter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -156,8 +157,9 @@ class ConsoleIT {
         page.downloadTo(directory);
         page.press("Download a backup");
         page.awaitText("Downloaded");
-        TestCluster.await(
-                () -> directory.toFile().list((_, name) -> name.endsWith(".db")).length > 0);
+        // Chromium creates an empty file, and then moves the download over it.
+        FileFilter isComplete = file -> file.getName().endsWith(".db") && file.length() > 0;
+        TestCluster.await(() -> directory.toFile().listFiles(isComplete).length > 0);
 
         byte[] content;
         try (var files = Files.list(directory)) {
