@@ -265,11 +265,10 @@ public final class UpkeepTask implements AutoCloseable {
             return true;
         }
 
-        /// Whether a compaction waits for its checkpoint or for cleaning.
+        /// Whether a compaction that has removed something waits for its checkpoint or for
+        /// cleaning.
         boolean hasWork(Statistics statistics) {
-            return statistics.deadBytes() > 0
-                    || compactions.totals().revision()
-                            > Math.max(0, statistics.checkpoint().compactedRevision());
+            return statistics.deadBytes() > 0 || compactions.totals().bytes() > coveredBytes;
         }
 
         private long extraBytes(Statistics statistics) {
