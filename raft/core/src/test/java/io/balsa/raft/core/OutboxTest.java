@@ -72,7 +72,10 @@ class OutboxTest {
 
         state.vote(2, null);
 
-        assertThat(state.outbox().drain(state)).contains(new Effect.Send(TWO, over));
+        assertThat(state.outbox().drain(state))
+                .satisfiesExactly(
+                        ballot -> assertThat(((Effect.Persist) ballot).then()).isEmpty(),
+                        notice -> assertThat(notice).isEqualTo(new Effect.Send(TWO, over)));
     }
 
     private void assertAcknowledges(Message expected) {

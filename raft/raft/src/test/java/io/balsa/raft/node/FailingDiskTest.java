@@ -14,6 +14,7 @@ import io.balsa.raft.node.options.NodeLimits;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -85,13 +86,13 @@ class FailingDiskTest {
     @Test
     void stopsInBoundedTimeWhileItsDiskIsStalled() {
         var faulty = group.leader();
-        log(faulty).hang();
-        assertThat(faulty.propose(UTF_8.encode("on the others' disks")))
-                .succeedsWithin(LocalGroup.LONG);
+        logs.values().forEach(FailingLogStore::hang);
+        var response = faulty.propose(UTF_8.encode("hanging"));
 
         var closing = new Thread(faulty::close);
         closing.start();
 
         assertThat(faulty.termination()).succeedsWithin(LocalGroup.LONG);
+        assertThat(response).failsWithin(Duration.ZERO);
     }
 }
