@@ -132,13 +132,21 @@ public record RaftState(
     /// @param contactAgeNanos the time since its last response, in nanoseconds, when this was
     ///   recorded; [Long#MAX_VALUE] for never
     /// @param snapshot the progress of a snapshot transfer to it; null if there is none
+    /// @param slowness null unless it has been responding much more slowly than the other voters.
+    ///   Always null on a [RaftHost], which compares hosts instead
     public record FollowerStatus(
-            FollowerProgress progress, long contactAgeNanos, @Nullable SnapshotTransfer snapshot) {
+            FollowerProgress progress,
+            long contactAgeNanos,
+            @Nullable SnapshotTransfer snapshot,
+            @Nullable Slowness slowness) {
         /// The highest index known to be replicated on it.
         public long matchedIndex() {
             return progress.matchedIndex();
         }
     }
+
+    /// The mean round trip to a slow member, and the median of those to the others.
+    public record Slowness(long roundTripNanos, long othersNanos) {}
 
     /// The progress of a snapshot that is being sent to another member.
     ///

@@ -285,7 +285,8 @@ final class Progress {
                 acknowledgedStamp,
                 counts,
                 disk,
-                readiness.applies());
+                readiness.applies(),
+                readiness.priority());
     }
 
     /// The messages in flight seem to be lost.

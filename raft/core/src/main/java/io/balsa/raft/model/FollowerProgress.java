@@ -11,6 +11,7 @@ package io.balsa.raft.model;
 ///   not while it is unproven or isolated
 /// @param disk whether its disk accepts writes, according to its last response
 /// @param applies whether its state machine keeps up, according to its last response
+/// @param priority its priority as leader, according to its last response
 public record FollowerProgress(
         long matchedIndex,
         Phase phase,
@@ -19,7 +20,13 @@ public record FollowerProgress(
         long heardAt,
         boolean counts,
         DiskState disk,
-        boolean applies) {
+        boolean applies,
+        int priority) {
+    /// Whether it could take over as leader now, if it is a voter and responds.
+    public boolean canLead() {
+        return counts && applies && phase == Phase.REPLICATING && disk == DiskState.WRITABLE;
+    }
+
     /// How the leader replicates to this follower.
     public enum Phase {
         /// The leader sends one message at a time to find where both logs agree.

@@ -121,7 +121,8 @@ class ProgressTest {
                                 Message.NO_STAMP,
                                 false,
                                 DiskState.WRITABLE,
-                                true));
+                                true,
+                                100));
     }
 
     /// It returns with the same number, and without the entries that it had.

@@ -5,8 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.core.Timing;
-import io.balsa.raft.model.DiskState;
-import io.balsa.raft.model.FollowerProgress;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.runtime.Lane;
@@ -89,9 +87,14 @@ final class LeaderBalancer {
         endDrains(new CancellationException("the host was undrained"));
     }
 
-    /// This host's priority, as it tells the others.
+    /// This host's priority, as it tells the others. It is 0 while a majority finds it slow.
     int priority() {
-        return isDraining ? Ping.DRAINING : setup.groups().options().priority();
+        if (isDraining) {
+            return Ping.DRAINING;
+        }
+        var peers = shared.peers();
+        var isSlow = 2 * peers.roundTrips().fasterPeers().size() > peers.liveHosts().size();
+        return isSlow ? 0 : setup.groups().options().priority();
     }
 
     private void run() {
@@ -214,7 +217,7 @@ final class LeaderBalancer {
         private @Nullable MemberId target(Replica<?> replica) {
             var state = replica.state();
             return state.followers().entrySet().stream()
-                    .filter(follower -> canLead(follower.getValue().progress()))
+                    .filter(follower -> follower.getValue().progress().canLead())
                     .filter(follower -> replica.isQuiescent() || responds(follower.getValue()))
                     .map(Map.Entry::getKey)
                     .filter(state.membership()::isVoter)
@@ -226,13 +229,6 @@ final class LeaderBalancer {
         /// A replica may have stopped although its host is live.
         private boolean responds(RaftState.FollowerStatus follower) {
             return follower.contactAgeNanos() < timing.electionMaxNanos();
-        }
-
-        private static boolean canLead(FollowerProgress follower) {
-            return follower.counts()
-                    && follower.applies()
-                    && follower.phase() == FollowerProgress.Phase.REPLICATING
-                    && follower.disk() == DiskState.WRITABLE;
         }
 
         private Comparator<MemberId> preference() {

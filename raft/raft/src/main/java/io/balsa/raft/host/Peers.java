@@ -4,6 +4,7 @@ import io.balsa.raft.RaftHost;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.hosting.Liveness;
+import io.balsa.raft.node.monitor.RoundTrips;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,7 @@ final class Peers {
     private final PeerTransport.Link link;
     private final long missedPingsMax;
     private final Runnable onChange;
+    private final RoundTrips roundTrips;
     private final SortedMap<MemberId, String> addresses;
     private final SortedMap<MemberId, LiveHost> live = new TreeMap<>();
     private long pingsSent;
@@ -55,6 +57,7 @@ final class Peers {
         this.onChange = onChange;
         var timing = setup.groups().timing();
         missedPingsMax = Math.ceilDiv(timing.electionMinNanos(), timing.heartbeatNanos());
+        roundTrips = new RoundTrips(self, timing, link);
         addresses = new TreeMap<>(setup.hosts());
         sessions = currentSessions();
         link.members(new TreeMap<>(addresses));
@@ -97,6 +100,10 @@ final class Peers {
 
     Liveness liveness() {
         return sessions;
+    }
+
+    RoundTrips roundTrips() {
+        return roundTrips;
     }
 
     SortedSet<MemberId> liveHosts() {

@@ -349,6 +349,7 @@ public final class RunningHost<R> implements RaftHost<R> {
                                     shared.leaders().get(),
                                     balancer.priority(),
                                     address));
+            peers().roundTrips().measure(peers().liveHosts(), now);
         }
         var liveness = peers().liveness();
         if (liveness != announced) {
@@ -429,6 +430,8 @@ public final class RunningHost<R> implements RaftHost<R> {
                         && ReplicaIds.hostOf(routed.to()).equals(setup.id())) {
                     replicas.receive(routed);
                 }
+            } else if (message instanceof PeerMessage.Echo echo) {
+                peers().roundTrips().receive(host, echo, runtime.now());
             } else if (message instanceof PeerMessage.Application(var content)) {
                 var kind = content.hasRemaining() ? content.get() : -1;
                 var ping = kind == Ping.KIND ? Ping.decode(content) : null;

@@ -51,6 +51,7 @@ public sealed interface PeerMessage {
             case BlockRequest unused -> 0;
             case SnapshotRequest unused -> 0;
             case Activity unused -> 0;
+            case Echo unused -> 0;
             case AppliedDigest unused -> 0;
         };
     }
@@ -199,6 +200,12 @@ public sealed interface PeerMessage {
             }
         }
     }
+
+    /// Measures a round trip.
+    ///
+    /// @param sentAt when the request was sent, on the clock of its sender
+    /// @param isReceiverSlow in a response, whether its sender finds the receiver slow
+    record Echo(long sentAt, boolean isResponse, boolean isReceiverSlow) implements PeerMessage {}
 
     /// A message about the quiescence of a group. Only members with a host send these.
     sealed interface Activity extends PeerMessage {}

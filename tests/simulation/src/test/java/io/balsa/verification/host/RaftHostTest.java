@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -98,6 +99,21 @@ class RaftHostTest {
         create(6);
 
         assertThat(leaders()).containsExactly(0, 3, 3, 0);
+    }
+
+    @Test
+    void aHostWithASlowLinkLeadsNothingUntilItIsFastAgain() {
+        create(6);
+        var others = List.of(id(1), id(3), id(4));
+
+        others.forEach(other ->
+                cluster.network().slowDown(id(2), other, Duration.ofMillis(120), Long.MAX_VALUE));
+        cluster.run(6);
+        assertThat(leaders()).containsExactly(3, 0, 3, 0);
+
+        others.forEach(other -> cluster.network().speedUp(id(2), other));
+        cluster.run(10);
+        assertThat(leaders()).containsExactly(2, 2, 2, 0);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.balsa.raft.RaftState.ApplyState;
 import io.balsa.raft.core.Effect;
 import io.balsa.raft.core.Effect.Send;
 import io.balsa.raft.core.Event;
+import io.balsa.raft.core.Message;
 import io.balsa.raft.core.Raft;
 import io.balsa.raft.core.RaftConfig;
 import io.balsa.raft.log.MembershipFormat;
@@ -25,6 +26,7 @@ import io.balsa.raft.node.hosting.Hosting;
 import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.monitor.OperatorLog;
+import io.balsa.raft.node.monitor.RoundTrips;
 import io.balsa.raft.node.monitor.StageTimer;
 import io.balsa.raft.node.read.PendingReads;
 import io.balsa.raft.node.read.StatePublisher;
@@ -98,6 +100,7 @@ final class EventLoop<R> {
     private final Linger linger;
     private final DiskMonitor diskMonitor;
     private final ApplyMonitor applyMonitor;
+    private final SlowLeadership slowLeadership;
     private final List<Inbox.Item<R>> taken = new ArrayList<>();
     private final OperatorLog operatorLog;
     private EntryId addressesEntry = EntryId.NONE;
@@ -160,12 +163,14 @@ final class EventLoop<R> {
         forwardedChanges =
                 new ForwardedChanges(setup.timing(), raft, link, changes, proposals.lastNumber());
         timeouts = new RequestTimeouts(replies);
+        var roundTrips = new RoundTrips(setup.member(), setup.timing(), link);
         statePublisher =
                 new StatePublisher(
                         setup,
                         raft,
                         lanes.applier(),
                         lanes.snapshots().traffic()::progress,
+                        roundTrips,
                         replies);
         var logger = setup.environment().logger(OPERATOR_LOG);
         operatorLog = new OperatorLog(setup.member(), setup.timing(), logger);
@@ -174,6 +179,7 @@ final class EventLoop<R> {
         diskMonitor =
                 new DiskMonitor(
                         setup.member(), lanes.writer(), setup.timing().electionMinNanos(), logger);
+        slowLeadership = new SlowLeadership(setup.timing(), raft, roundTrips, logger);
         host = setup.environment().hosting();
         linger = new Linger(host, setup.timing());
         timers = Timers.of(setup, linger, raft, link, this::isIdle);
@@ -183,6 +189,10 @@ final class EventLoop<R> {
     /// its own. Can be called on any thread.
     boolean isGathering() {
         return proposals.suppressesWakeUps();
+    }
+
+    long unwrittenBytes() {
+        return log.unwrittenBytes();
     }
 
     StatePublisher statePublisher() {
@@ -205,6 +215,7 @@ final class EventLoop<R> {
         taken.forEach(this::take);
         taken.clear();
         pollDisk();
+        handOverIfSlow();
         compactIfLong();
         timers.pollTimers(now, this::step);
         if (leaderWait.deadline(now) == now) {
@@ -366,8 +377,20 @@ final class EventLoop<R> {
         }
     }
 
+    private void handOverIfSlow() {
+        var next = slowLeadership.poll(now);
+        if (next != null) {
+            step(
+                    changes.change(
+                            new PeerMessage.GroupChange.TransferLeadership(next), unused -> {}));
+        }
+    }
+
     private long deadline() {
-        var own = Math.min(statePublisher.deadline(), link.deadline());
+        var own =
+                Math.min(
+                        Math.min(statePublisher.deadline(), link.deadline()),
+                        slowLeadership.deadline());
         var watched = Math.min(Math.min(applyMonitor.deadline(), chargeAt), diskMonitor.deadline());
         var others = Math.min(own, watched);
         var responses = Math.min(timeouts.deadline(), forwardedChanges.deadline());
@@ -537,6 +560,11 @@ final class EventLoop<R> {
                     operatorLog.onImplausibleTerm(from, protocol.term(), raft.term(), now);
                 }
                 step(new Event.Received(from, protocol));
+                // A host with many groups measures for all of them.
+                if (protocol instanceof Message.HeartbeatResponse response
+                        && timers instanceof Timers.CoreTimer) {
+                    slowLeadership.onResponse(response, now);
+                }
                 if (raft.term() == protocol.term() && from.equals(raft.leader())) {
                     log.stage(entries); // Only the leader's entries can be appended.
                 }
@@ -555,6 +583,7 @@ final class EventLoop<R> {
             case PeerMessage.Transfer unused -> {}
             case PeerMessage.AppliedDigest unused -> {} // Routed to other lanes.
             case PeerMessage.Activity activity -> timers.receive(from, activity, now, this::step);
+            case PeerMessage.Echo echo -> slowLeadership.receive(from, echo, now);
             case PeerMessage.Application unused -> {}
             case PeerMessage.Routed unused -> {}
         }

@@ -17,6 +17,7 @@ import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.FutureCompleter;
 import io.balsa.raft.node.monitor.OperatorLog;
+import io.balsa.raft.node.monitor.RoundTrips;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,7 @@ public final class StatePublisher {
     private final Raft raft;
     private final Applier<?> applier;
     private final Function<MemberId, @Nullable SnapshotTransfer> transfers;
+    private final RoundTrips roundTrips;
     private final StateWaits waits;
     private final StateListeners listeners;
     private SortedMap<MemberId, FollowerStatus> followers = unmodifiableSortedMap(new TreeMap<>());
@@ -49,7 +51,9 @@ public final class StatePublisher {
             Raft raft,
             Applier<?> applier,
             Function<MemberId, @Nullable SnapshotTransfer> transfers,
+            RoundTrips roundTrips,
             FutureCompleter replies) {
+        this.roundTrips = roundTrips;
         waits = new StateWaits(replies);
         this.setup = setup;
         this.raft = raft;
@@ -197,21 +201,21 @@ public final class StatePublisher {
                 || now - followersNotedAt >= intervalNanos) {
             var noted = new TreeMap<MemberId, FollowerStatus>();
             var progresses = raft.followers();
-            progresses.forEach((member, progress) ->
-                    noted.put(member, noted(progress, transfers.apply(member), now)));
+            progresses.forEach(
+                    (member, progress) -> noted.put(member, noted(member, progress, now)));
             operatorLog.onFollowers(raft.membership(), progresses, now);
             followers = unmodifiableSortedMap(noted); // Wrapped once, not for each state.
             followersNotedAt = now;
         }
     }
 
-    private static FollowerStatus noted(
-            FollowerProgress progress, @Nullable SnapshotTransfer snapshot, long now) {
+    private FollowerStatus noted(MemberId member, FollowerProgress progress, long now) {
         var heardAt = progress.heardAt();
         return new FollowerStatus(
                 progress,
                 heardAt == Message.NO_STAMP ? Long.MAX_VALUE : Math.max(0, now - heardAt),
-                snapshot);
+                transfers.apply(member),
+                roundTrips.slowness(member));
     }
 
     /// Makes the next [#publish] update the status of the followers.

@@ -101,6 +101,11 @@ public final class MessageDecoder {
                     new PeerMessage.Quiesce(
                             term(envelope.getQuiesce().getTerm()),
                             nonNegative(envelope.getQuiesce().getLastIndex(), "index"));
+            case ECHO -> {
+                var echo = envelope.getEcho();
+                yield new PeerMessage.Echo(
+                        echo.getSentAt(), echo.getResponse(), echo.getReceiverSlow());
+            }
             case WAKE -> new PeerMessage.Wake();
             case RESIGN -> new PeerMessage.Resign();
             case APPLICATION ->

@@ -68,6 +68,11 @@ public final class MessageEncoder {
                     envelope.setApplication(ByteString.copyFrom(own.content()));
             case PeerMessage.Quiesce(var term, var lastIndex) ->
                     envelope.getQuiesceBuilder().setTerm(term).setLastIndex(lastIndex);
+            case PeerMessage.Echo(var sentAt, var isResponse, var isReceiverSlow) ->
+                    envelope.getEchoBuilder()
+                            .setSentAt(sentAt)
+                            .setResponse(isResponse)
+                            .setReceiverSlow(isReceiverSlow);
             case PeerMessage.Wake unused -> envelope.setWake(Wire.Wake.getDefaultInstance());
             case PeerMessage.Resign unused -> envelope.setResign(Wire.Resign.getDefaultInstance());
             case PeerMessage.Routed(var group, var from, var to, var message, var voters) -> {

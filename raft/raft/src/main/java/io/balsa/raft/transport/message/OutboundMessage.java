@@ -35,6 +35,7 @@ public record OutboundMessage(GroupId group, PeerMessage message, long bytes) {
             case PeerMessage.Routed routed -> bytes = of(group, routed.message()).bytes();
             case PeerMessage.ProposalAccepted unused -> {}
             case PeerMessage.Activity unused -> {}
+            case PeerMessage.Echo unused -> {}
             case PeerMessage.ProposalRejected unused -> {}
             case PeerMessage.ChangeRequest unused -> {}
             case PeerMessage.ChangeResponse unused -> {}

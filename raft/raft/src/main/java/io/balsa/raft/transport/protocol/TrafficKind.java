@@ -47,6 +47,7 @@ public enum TrafficKind {
             case PeerMessage.Transfer unused -> SNAPSHOT;
             case PeerMessage.Application unused -> LEADERSHIP;
             case PeerMessage.Activity unused -> LEADERSHIP;
+            case PeerMessage.Echo unused -> LEADERSHIP;
             case PeerMessage.Routed routed -> of(routed.message());
         };
     }

@@ -99,8 +99,9 @@ class OperatorLogTest {
                         time,
                         true,
                         DiskState.WRITABLE,
-                        true);
-        return new FollowerStatus(progress, 0, null);
+                        true,
+                        100);
+        return new FollowerStatus(progress, 0, null, null);
     }
 
     private static RaftState withRole(Role role, SortedMap<MemberId, FollowerStatus> followers) {

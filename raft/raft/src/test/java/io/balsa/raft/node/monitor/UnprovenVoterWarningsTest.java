@@ -29,7 +29,7 @@ class UnprovenVoterWarningsTest {
     private Membership membership = LocalGroup.voters(3);
 
     private static FollowerProgress progress(Phase phase, long heardAt, boolean counts) {
-        return new FollowerProgress(5, phase, 0, 0, heardAt, counts, DiskState.WRITABLE, true);
+        return new FollowerProgress(5, phase, 0, 0, heardAt, counts, DiskState.WRITABLE, true, 100);
     }
 
     private void poll(FollowerProgress two, long now) {

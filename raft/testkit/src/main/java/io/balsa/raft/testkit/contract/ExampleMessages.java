@@ -149,6 +149,7 @@ public final class ExampleMessages {
                 new PeerMessage.Quiesce(6, 1L << 40),
                 new PeerMessage.Wake(),
                 new PeerMessage.Resign(),
+                new PeerMessage.Echo(-7, true, true),
                 new PeerMessage.Routed(
                         new GroupId(1L << 40),
                         MemberId.of(1_000_002),

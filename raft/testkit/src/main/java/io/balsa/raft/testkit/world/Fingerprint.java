@@ -66,6 +66,7 @@ public final class Fingerprint {
             case PeerMessage.SnapshotRequest unused -> of((Record) message);
             case PeerMessage.Application unused -> of((Record) message);
             case PeerMessage.Activity unused -> of((Record) message);
+            case PeerMessage.Echo unused -> of((Record) message);
             case PeerMessage.AppliedDigest unused -> of((Record) message);
             case PeerMessage.Routed routed -> mix(routed.group().value(), of(routed.message()));
         };

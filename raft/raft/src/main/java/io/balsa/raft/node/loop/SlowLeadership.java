@@ -1,0 +1,127 @@
+package io.balsa.raft.node.loop;
+
+import io.balsa.raft.core.Message;
+import io.balsa.raft.core.Raft;
+import io.balsa.raft.core.Timing;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Role;
+import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.node.hosting.MemberLogger;
+import io.balsa.raft.node.monitor.RoundTrips;
+import io.balsa.raft.node.runtime.Backoff;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/// Lets a leader hand over when a quorum finds it slow. Runs on the event loop only.
+///
+/// The voters measure their [RoundTrips] only for as long as heartbeats are late, so a healthy
+/// group sends nothing for this.
+final class SlowLeadership {
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final Timing timing;
+    private final Raft raft;
+    private final RoundTrips roundTrips;
+    private final MemberLogger log;
+
+    /// A leader may be slow because it leads. Then the next one is too.
+    private final Backoff pause;
+
+    private long lastStamp = Message.NO_STAMP;
+    private long measureAt = NEVER;
+    private long measureUntil;
+    private long handedOverAt;
+    private int handovers;
+
+    SlowLeadership(Timing timing, Raft raft, RoundTrips roundTrips, MemberLogger log) {
+        this.timing = timing;
+        this.raft = raft;
+        this.roundTrips = roundTrips;
+        this.log = log;
+        pause = new Backoff(timing.electionMaxNanos(), 300 * timing.electionMaxNanos());
+    }
+
+    /// Checks whether the response is late, or the heartbeat was.
+    void onResponse(Message.HeartbeatResponse response, long now) {
+        var stamp = response.stamp();
+        if (stamp == Message.NO_STAMP || response.term() != raft.term() || !isLeader()) {
+            return;
+        }
+        var dueAt =
+                lastStamp == Message.NO_STAMP
+                        ? stamp
+                        : Math.min(stamp, lastStamp + timing.heartbeatNanos());
+        lastStamp = Math.max(lastStamp, stamp);
+        if (now - dueAt > roundTrips.harmlessNanos()) {
+            keepMeasuring(now);
+        }
+    }
+
+    void receive(MemberId from, PeerMessage.Echo echo, long now) {
+        roundTrips.receive(from, echo, now);
+        if (!echo.isResponse() && from.equals(raft.leader())) {
+            keepMeasuring(now);
+        }
+    }
+
+    private void keepMeasuring(long now) {
+        if (raft.membership().voters().size() > 2) {
+            measureAt = Math.min(measureAt, now);
+            measureUntil = now + 2 * timing.electionMaxNanos();
+        }
+    }
+
+    /// The voter that should lead instead of this member; null for none.
+    @Nullable MemberId poll(long now) {
+        if (!isLeader()) {
+            lastStamp = Message.NO_STAMP;
+        }
+        if (now < measureAt) {
+            return null;
+        }
+        var isOver = now >= measureUntil;
+        measureAt = isOver ? NEVER : now + timing.heartbeatNanos();
+        roundTrips.measure(isOver ? List.of() : raft.membership().voters(), now);
+        if (now - handedOverAt > 2 * pause.maxNanos()) {
+            handovers = 0;
+        }
+        var isPausing = handovers > 0 && now - handedOverAt < pause.nanos(handovers);
+        var next = isPausing ? null : successor();
+        if (next != null) {
+            handovers++;
+            handedOverAt = now;
+            log.warn(
+                    "member {} is transferring leadership to member {}, because the others find"
+                            + " it slow. Check its CPU and its network",
+                    raft.leader(),
+                    next);
+        }
+        return next;
+    }
+
+    private @Nullable MemberId successor() {
+        var faster = roundTrips.fasterPeers();
+        if (!raft.membership().isQuorum(faster)) {
+            return null;
+        }
+        return raft.followers().entrySet().stream()
+                .filter(each -> faster.contains(each.getKey()))
+                .filter(each -> each.getValue().canLead() && each.getValue().priority() > 0)
+                .max(Comparator.comparingInt(each -> each.getValue().priority()))
+                .map(Map.Entry::getKey)
+                .orElse(null);
+    }
+
+    private boolean isLeader() {
+        return raft.role() instanceof Role.Leader;
+    }
+
+    /// The time of the next check.
+    long deadline() {
+        return measureAt;
+    }
+}
