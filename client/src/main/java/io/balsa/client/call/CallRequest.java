@@ -31,7 +31,7 @@ public record CallRequest<Q, A>(
 
     /// Which member a call is for.
     public sealed interface Target {
-        /// Any member: the one that responded last, or the next one if that fails.
+        /// Any member: the preferred one, or the next one if that fails.
         record AnyMember() implements Target {}
 
         /// The members round-robin, except the known leader.

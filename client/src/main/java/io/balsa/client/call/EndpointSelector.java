@@ -19,6 +19,7 @@ public final class EndpointSelector {
     private final ClientLog log;
     private final AtomicInteger turn = new AtomicInteger();
     private volatile Endpoint preferred;
+    private volatile boolean hasPreferredFailed;
     private volatile @Nullable Endpoint leader;
     private volatile @Nullable CallFailure lastFailure;
 
@@ -47,9 +48,14 @@ public final class EndpointSelector {
         return target instanceof Target.One ? 1 : endpoints.size();
     }
 
-    /// The member that responded last; initially the first endpoint.
+    /// The first endpoint until it fails or is slow, and then the next member that has responded.
     public Endpoint preferred() {
         return preferred;
+    }
+
+    void prefer(Endpoint endpoint) {
+        preferred = endpoint;
+        hasPreferredFailed = false;
     }
 
     /// The first member to try, or null if the leader must be discovered.
@@ -81,6 +87,9 @@ public final class EndpointSelector {
     public @Nullable Endpoint next(Target target, Endpoint failed, CallFailure failure) {
         log.onFailure(failed, failure);
         lastFailure = failure;
+        if (failed.equals(preferred)) {
+            hasPreferredFailed = true;
+        }
         if (target instanceof Target.One) {
             return failed;
         }
@@ -111,8 +120,8 @@ public final class EndpointSelector {
         if (lastFailure != null) {
             lastFailure = null;
         }
-        if (target instanceof Target.AnyMember) {
-            preferred = endpoint;
+        if (target instanceof Target.AnyMember && hasPreferredFailed) {
+            prefer(endpoint);
         } else if (target instanceof Target.Leader) {
             leader = endpoint;
         }

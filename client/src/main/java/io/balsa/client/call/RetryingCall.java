@@ -10,6 +10,7 @@ import io.balsa.client.call.CallRequest.Target;
 import io.balsa.client.internal.ClientRuntime;
 import io.balsa.wire.v1.IdempotencyKey;
 import io.grpc.CallOptions;
+import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -32,6 +33,7 @@ final class RetryingCall<Q, A> {
     private final CallRequest<Q, A> request;
     private final Connections connections;
     private final EndpointSelector endpointSelector;
+    private final SlowMemberCheck slowMembers;
     private final ClientOptions options;
     private final ClientRuntime runtime;
     private final Duration time;
@@ -45,6 +47,7 @@ final class RetryingCall<Q, A> {
         this.request = request;
         this.connections = callContext.connections();
         this.endpointSelector = callContext.endpointSelector();
+        this.slowMembers = callContext.slowMembers();
         this.options = callContext.options();
         this.runtime = callContext.runtime();
         this.startNanos = runtime.nanoTime();
@@ -111,11 +114,16 @@ final class RetryingCall<Q, A> {
                             : SessionHeader.of(once, failureCount == 0)
                                     .interceptCall(request.method(), callOptions, connection);
             var isCutShort = nanos < options.attemptTimeout().toNanos();
-            var observer = new AttemptObserver(endpoint, isCutShort);
-            ClientCalls.asyncUnaryCall(call, request.message(), observer);
+            new AttemptObserver(endpoint, call, isCutShort).send();
         } catch (CallFailure closed) {
             fail(closed);
         }
+    }
+
+    private boolean isMovable() {
+        return request.target() instanceof Target.AnyMember
+                && (request.retryPolicy() == CallRequest.RetryPolicy.READ
+                        || request.retryPolicy() == CallRequest.RetryPolicy.ONCE);
     }
 
     /// The timeout of one attempt. An admin change may take long, but not the whole timeout:
@@ -190,15 +198,42 @@ final class RetryingCall<Q, A> {
     }
 
     /// Receives the response to one attempt.
-    private final class AttemptObserver implements StreamObserver<A> {
+    private final class AttemptObserver implements StreamObserver<A>, SlowMemberCheck.Attempt {
         private final Endpoint endpoint;
+        private final ClientCall<Q, A> call;
         private final boolean isCutShort;
         private final long startedAt = runtime.nanoTime();
         private @Nullable A message;
+        private volatile boolean isAbandoned;
 
-        AttemptObserver(Endpoint endpoint, boolean isCutShort) {
+        AttemptObserver(Endpoint endpoint, ClientCall<Q, A> call, boolean isCutShort) {
             this.endpoint = endpoint;
+            this.call = call;
             this.isCutShort = isCutShort;
+        }
+
+        /// A [ClientCall] is not thread-safe.
+        synchronized void send() {
+            if (isMovable()) {
+                slowMembers.add(this);
+            }
+            ClientCalls.asyncUnaryCall(call, request.message(), this);
+        }
+
+        @Override
+        public synchronized void abandon() {
+            isAbandoned = true;
+            call.cancel("the member is slow", null);
+        }
+
+        @Override
+        public Endpoint endpoint() {
+            return endpoint;
+        }
+
+        @Override
+        public long startedAt() {
+            return startedAt;
         }
 
         @Override
@@ -208,7 +243,14 @@ final class RetryingCall<Q, A> {
 
         @Override
         public void onError(Throwable thrown) {
-            var failure = GrpcFailures.of(thrown, endpoint, request.retryPolicy().changes());
+            slowMembers.remove(this);
+            var cause =
+                    isAbandoned
+                            ? Status.DEADLINE_EXCEEDED
+                                    .withDescription("another member is much faster")
+                                    .asException()
+                            : thrown;
+            var failure = GrpcFailures.of(cause, endpoint, request.retryPolicy().changes());
             report(Optional.of(failure.reason()));
             onFailure(endpoint, failure, isCutShort);
         }
@@ -228,6 +270,7 @@ final class RetryingCall<Q, A> {
                 onError(Status.INTERNAL.withDescription("empty response").asException());
                 return;
             }
+            slowMembers.remove(this);
             report(Optional.empty());
             endpointSelector.onSuccess(request.target(), endpoint);
             result.complete(message);
