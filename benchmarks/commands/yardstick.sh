@@ -22,6 +22,7 @@ option runs 1 'repetitions of everything; --record keeps the median and the rang
 option nodes 5000 'size of the replayed Kubernetes cluster'
 option etcd-nodes 0 'another size for etcd, to find the largest that each server holds'
 option minutes 20 'length of the replay'
+option stall 0 'seconds for which a disk hangs in the replay, instead of the other faults'
 option plot '' 'SVG file for the latency over time of gray or replay'
 etcd_option
 
@@ -33,7 +34,7 @@ main() {
     [[ $load =~ ^(cold|light|small|k8s|failover|restart|big|gray|replay)$ ]] || usage_error "unknown load '$load'"
   done
   require go openssl
-  [[ ${opt[loads]} != *gray* ]] || isolated=(unshare --mount)
+  [[ ${opt[loads]} != *gray* && ${opt[stall]} == 0 ]] || isolated=(unshare --mount)
   build_balsa
   build_etcd
   (cd "$here/yardstick" && go build -o "$scratch/yardstick" .)
@@ -41,7 +42,7 @@ main() {
   printf '\n%-60s %10s %10s\n' '' Balsa "$(etcd_version)"
   for _ in $(seq "${opt[runs]}"); do
     TMPDIR=$data "${isolated[@]}" "$scratch/yardstick" -rounds "${opt[rounds]}" -nodes "${opt[nodes]}" -replay "${opt[minutes]}m" \
-      -nodes-b "${opt[etcd-nodes]}" -plot "${opt[plot]}" -a "$balsa etcd" -b "$etcd" "${loads[@]}"
+      -stall "${opt[stall]}s" -nodes-b "${opt[etcd-nodes]}" -plot "${opt[plot]}" -a "$balsa etcd" -b "$etcd" "${loads[@]}"
   done
 }
 

@@ -61,12 +61,22 @@ func (c *cluster) spread(op operation) (millis []float64, errors float64) {
 	return millis, float64(failed.Load())
 }
 
-// runGray gives each member a file system of its own, so it must run as root, in its own mount namespace.
+// mountDisks gives each member a file system of its own, so it must run as root, in its own mount namespace.
+func mountDisks(dir string) (unmount func()) {
+	shell(dir, `for i in 0 1 2; do mkdir $i; truncate -s 16G $i.img; mkfs.ext4 -q $i.img; mount -o loop $i.img $i; done`)
+	return func() { shell(dir, `umount -l 0 1 2`) }
+}
+
+func (fault diskFault) strike(c *cluster) {
+	shell(c.dir, fmt.Sprintf(`trap 'fsfreeze -u %[1]d; exit' INT TERM
+		for n in $(seq %[2]d); do fsfreeze -f %[1]d; sleep %[3]g; fsfreeze -u %[1]d; sleep 0.05; done`,
+		(c.leader()+fault.afterLeader)%3, fault.times, fault.seconds))
+}
+
 func runGray(command string, secure mutualTLS) (figures []figure, timeline []float64) {
 	dir := scratch()
 	defer os.RemoveAll(dir)
-	shell(dir, `for i in 0 1 2; do mkdir $i; truncate -s 4G $i.img; mkfs.ext4 -q $i.img; mount -o loop $i.img $i; done`)
-	defer shell(dir, `umount -l 0 1 2`)
+	defer mountDisks(dir)()
 	c := startIn(dir, command, 24000, 3, secure)
 	defer c.killAll()
 	putAndGet := []operation{put(10000, 256), get()}
@@ -74,12 +84,7 @@ func runGray(command string, secure mutualTLS) (figures []figure, timeline []flo
 	c.run(64, 20*time.Second, mixed)
 	for _, fault := range diskFaults {
 		var freezer sync.WaitGroup
-		victim := (c.leader() + fault.afterLeader) % 3
-		freezer.Go(func() {
-			shell(dir, fmt.Sprintf(`trap 'fsfreeze -u %[1]d; exit' INT TERM
-				for n in $(seq %[2]d); do fsfreeze -f %[1]d; sleep %[3]g; fsfreeze -u %[1]d; sleep 0.05; done`,
-				victim, fault.times, fault.seconds))
-		})
+		freezer.Go(func() { fault.strike(c) })
 		millis, errors := c.spread(mixed)
 		freezer.Wait()
 		figures = append(figures, figure{fault.name + ": p99 ms", p99(millis)}, figure{fault.name + ": errors", errors})

@@ -49,7 +49,11 @@ func (c *cluster) run(workers int, d time.Duration, op operation) result {
 
 func median(values []float64) float64 { return slices.Sorted(slices.Values(values))[len(values)/2] }
 func row(name string, a, b float64) {
-	fmt.Printf("%-60s %10.2f %10.2f   ratio %.2f\n", name, a, b, a/b)
+	ratio := a / b
+	if a == b {
+		ratio = 1 // Such as no errors on either side.
+	}
+	fmt.Printf("%-60s %10.2f %10.2f   ratio %.2f\n", name, a, b, ratio)
 }
 
 func compare(name string, both [2]*cluster, workers int, ops [2]operation) {

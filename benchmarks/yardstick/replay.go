@@ -20,6 +20,7 @@ var (
 	nodeCount  = flag.Int("nodes", 5000, "size of the Kubernetes cluster that is replayed")
 	nodesOfB   = flag.Int("nodes-b", 0, "another size for the second server")
 	replayTime = flag.Duration("replay", 20*time.Minute, "length of the replay, which has four compaction periods")
+	stallTime  = flag.Duration("stall", 0, "how long the leader's disk hangs in the replay, instead of the other faults")
 )
 
 const (
@@ -150,6 +151,10 @@ func (r *replay) compact() {
 // disturb restarts the API server, and later kills the leader.
 func (r *replay) disturb(server *apiServer) *apiServer {
 	r.at(restartPart)
+	if *stallTime > 0 {
+		diskFault{times: 1, seconds: stallTime.Seconds()}.strike(r.cluster)
+		return server
+	}
 	r.watchProblems.Add(server.cancelled.Load() + server.missed.Load())
 	server.stop()
 	server.client.Close()
@@ -210,8 +215,13 @@ type figure struct {
 
 // runReplay returns its figures, and the p99 of the writes in each window.
 func runReplay(name, command string, count int, secure mutualTLS) (figures []figure, timeline []float64) {
-	r := &replay{cluster: startIn(scratch(), command+" --quota-backend-bytes=8589934592", 24000, 3, secure)}
-	defer r.stop()
+	dir := scratch()
+	defer os.RemoveAll(dir)
+	if *stallTime > 0 {
+		defer mountDisks(dir)()
+	}
+	r := &replay{cluster: startIn(dir, command+" --quota-backend-bytes=8589934592", 24000, 3, secure)}
+	defer r.killAll()
 	r.client, r.slots = r.clientOfAll(), make(chan struct{}, writesInFlightMax)
 	defer r.client.Close()
 	r.millis = make([][]float64, (*replayTime+window-1)/window)
@@ -241,6 +251,17 @@ func runReplay(name, command string, count int, secure mutualTLS) (figures []fig
 	for _, millis := range r.millis {
 		timeline = append(timeline, p99(millis))
 	}
+	if *stallTime > 0 {
+		begin := time.Duration(restartPart * float64(*replayTime))
+		stalled := slices.Concat(r.millis[begin/window : (begin+*stallTime+window-1)/window]...)
+		return []figure{
+			{"with a stall, nodes", size},
+			{"with a stall, p99 of a write before it, ms", p99(slices.Concat(r.millis[:begin/window]...))},
+			{"with a stall, p99 of a write during it, ms", p99(stalled)},
+			{"with a stall, writes that were repeated after an error", float64(r.errors.Load())},
+			{"with a stall, cancelled watches and missed events", float64(server.cancelled.Load() + server.missed.Load())},
+		}, timeline
+	}
 	all := slices.Concat(r.millis...)
 	return []figure{
 		{"nodes", size},
@@ -266,6 +287,10 @@ func compareReplays(a, b string) {
 	for i, each := range ofA {
 		row("replay, "+each.name, each.value, ofB[i].value)
 	}
+	marks := []mark{{restartPart, "↑ an API server starts"}, {killPart, "↑ the leader is killed"}}
+	if *stallTime > 0 {
+		marks = []mark{{restartPart, "↑ the leader's disk hangs"}}
+	}
 	plot(fmt.Sprintf("Replay of %g nodes on Balsa and %g on etcd: p99 of the writes in each %v", ofA[0].value, ofB[0].value, window),
-		*replayTime, []mark{{restartPart, "↑ an API server starts"}, {killPart, "↑ the leader is killed"}}, timelineOfA, timelineOfB)
+		*replayTime, marks, timelineOfA, timelineOfB)
 }
