@@ -48,7 +48,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: A member of cluster {{ $labels.job }} has a much slower disk than the others.
+          summary: A member of cluster {{ $labels.job }} is much slower than the others.
       - alert: BalsaDamagedFiles
         expr: max by (namespace, job) (balsa_health_problems{kind="files_damaged"}) > 0
         for: 10m

@@ -162,6 +162,11 @@ public final class Node<R> implements RaftMember<R> {
         return runningMember.stages();
     }
 
+    /// The memory of the entries that wait for the disk.
+    public long unwrittenBytes() {
+        return runningMember.unwrittenBytes();
+    }
+
     /// The latency of log writes.
     public Histogram diskWrites() {
         return runningMember.diskWrites();

@@ -88,6 +88,9 @@ public enum Reason {
     /// This member cannot read a value from its disk. Other members can.
     VALUE_UNAVAILABLE(Code.UNAVAILABLE, 503, true, ""),
 
+    /// This member is too slow to serve clients. Other members are not.
+    STEPPED_ASIDE(Code.UNAVAILABLE, 503, true, ""),
+
     /// This member is shutting down, or has failed.
     STOPPED(Code.UNAVAILABLE, 503, true, "server stopped");
 

@@ -10,6 +10,7 @@ import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http2.Http2Handler;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
+import io.balsa.server.net.limit.ReadThrottle;
 import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.request.RequestMemory.CallClassifier;
 import io.balsa.tls.netty.NettyTls;
@@ -50,6 +51,9 @@ public final class ClientPort implements AutoCloseable {
     public static final List<String> PROTOCOLS = List.of(NettyTls.HTTP_2, NettyTls.HTTP_1_1);
 
     private static final int ACCEPT_BACKLOG_MAX = 1024;
+
+    /// By then the requests in progress have ended, unless they are streams or wait for the disk.
+    private static final long SHED_NANOS = 500_000_000;
 
     private final List<Channel> listeners = new CopyOnWriteArrayList<>();
     private final ChannelGroup connections =
@@ -153,6 +157,22 @@ public final class ClientPort implements AutoCloseable {
     /// connection apply to new ones.
     public synchronized void reload(ClientPortLimits limits) {
         port = port.reload(limits);
+    }
+
+    /// Begins or ends to send the clients of the store to other members. It closes their
+    /// connections, because etcd's clients use a member for as long as they are connected to it.
+    /// Probes and monitoring are still served.
+    public void shed(boolean isShedding) {
+        port.isShedding().set(isShedding);
+        for (var connection : connections) {
+            if (isShedding && connection.hasAttr(ClientConnection.USES_STORE)) {
+                connection.pipeline().fireUserEventTriggered(new ClientConnection.Drain());
+                var throttle = connection.pipeline().get(ReadThrottle.class);
+                if (throttle != null) { // Unless it has closed meanwhile.
+                    var _ = throttle.disconnectAfter(SHED_NANOS);
+                }
+            }
+        }
     }
 
     /// The bound addresses, in the order of the calls to [#listen].

@@ -17,10 +17,10 @@ import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
 import io.balsa.server.net.limit.ClientPortLimits;
+import io.balsa.server.service.member.Member;
 import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.memory.Ledger.Classification;
 import io.balsa.server.service.memory.Ledger.Classification.Reserve;
-import io.balsa.server.service.request.RequestMemory.CallClassifier;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.tls.Credentials;
 import io.balsa.tls.netty.NettyTls;
@@ -74,7 +74,7 @@ record ClientPortOpener(
 
     /// Opens the listeners whose purpose has handlers. Returns the number of the first TCP port for
     /// clients; 0 if there is none.
-    int open(Map<Purpose, Handlers> handlers, CallClassifier classifier, ServerMetrics metrics)
+    int open(Map<Purpose, Handlers> handlers, Member member, ServerMetrics metrics)
             throws StartException {
         var listeners =
                 config.listeners().stream()
@@ -85,7 +85,9 @@ record ClientPortOpener(
         }
         var tls =
                 tls(credentials -> metrics.bindExpiry("client", credentials), ClientPort.PROTOCOLS);
+        var classifier = member.pipeline().access();
         var port = parts.add(new ClientPort(limits(config), ledger, classifier, metrics.calls()));
+        member.steppingAside().listen(port::shed);
         reloads.add(changed -> reload(port, changed));
         var _ = port.failure().thenAccept(failure::complete);
         var clientPort = 0;

@@ -221,7 +221,7 @@ public final class StartupSequence {
         var accepts = member.readyForConnections();
         var ledger = member.environment().runtime().memory();
         var opener = new ClientPortOpener(config, ledger, clientPorts, failure, accepts, reloads);
-        var port = opener.open(handlers(apis, grpc, metrics), member.pipeline().access(), metrics);
+        var port = opener.open(handlers(apis, grpc, metrics), member, metrics);
         clientAddress.set(listen.withPort(port));
         if (port != 0) {
             transport.advertiseToClients(config.clientAddress(port).peerAddress());

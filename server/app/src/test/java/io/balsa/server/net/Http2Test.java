@@ -77,6 +77,7 @@ class Http2Test {
     private final CallCounts calls = new CallCounts();
 
     private Ledger ledger = new Ledger(100 * MIB);
+    private Runnable shed = () -> {};
 
     /// Whatever a test has left open, closing the connection releases it.
     @AfterEach
@@ -441,6 +442,23 @@ class Http2Test {
         assertThat(channel.isOpen()).isFalse();
     }
 
+    /// gRPC repeats a call on another connection if it is told that it was not processed.
+    @Test
+    void sheddingTurnsAwayNewCallsAndServesThoseInFlight() throws Exception {
+        connect(PortFixture.echo(), MIB);
+        call(1, EchoService.FOREVER);
+
+        var _ = responses();
+        shed.run();
+        call(3, EchoService.FOREVER);
+        data(3, message("turned away"), true);
+        data(1, message("served"), true);
+
+        assertThat(responses())
+                .contains("go away after 1", "1 data served")
+                .noneMatch(line -> line.startsWith("3 "));
+    }
+
     @Test
     void aClientMayPingTwiceASecondAndAfterEveryResponse() throws Exception {
         connect(PortFixture.echo(), MIB);
@@ -593,6 +611,7 @@ class Http2Test {
         var shared =
                 ClientConnection.Port.of(
                         (_, _) -> new Classification("", true, Reserve.NONE), limits, ledger);
+        shed = () -> shared.isShedding().set(true);
         var handlers = new ClientPort.Handlers(List.of(service), handler);
         var listener = new ClientPort.Listener(channel.localAddress(), handlers, null, false);
         var services = new GrpcServices(definitions);

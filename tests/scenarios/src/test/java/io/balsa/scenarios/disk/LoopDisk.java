@@ -1,10 +1,12 @@
 package io.balsa.scenarios.disk;
 
+import io.balsa.scenarios.MemberProcess;
 import io.balsa.scenarios.ShellCommand;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -86,6 +88,19 @@ final class LoopDisk implements AutoCloseable {
         var device = run("findmnt --noheadings --output SOURCE", mountPoint);
         var name = device.substring(device.lastIndexOf('/') + 1);
         Files.writeString(Path.of("/sys/fs/ext4", name, "trigger_fs_error"), "a test\n");
+    }
+
+    /// Kills the member, and loses all that has not reached the device.
+    void cutPower(MemberProcess member) throws IOException, InterruptedException {
+        var copy = image.resolveSibling("powerless.img");
+        ShellCommand.run(List.of("cp", "--sparse=always", "" + image, "" + copy));
+        thaw();
+        if (member.isStarted()) {
+            member.kill();
+        }
+        run("umount", mountPoint);
+        Files.move(copy, image, StandardCopyOption.REPLACE_EXISTING);
+        mount();
     }
 
     /// Unmounts, checks and mounts the file system.

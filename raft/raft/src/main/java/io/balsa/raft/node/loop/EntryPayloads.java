@@ -48,7 +48,7 @@ final class EntryPayloads {
     /// The last entry that was passed to the state machine.
     private long dispatchedIndex;
 
-    private long unwrittenBytes;
+    private volatile long unwrittenBytes;
     private long chargedBytes;
 
     /// @param link the link to other members
@@ -209,6 +209,11 @@ final class EntryPayloads {
         stagedSingly.clear();
         stagedRuns.clear();
         cache.trim(settledThrough, dispatchedIndex);
+    }
+
+    /// The memory of the entries that wait for the disk. Can be called on any thread.
+    long unwrittenBytes() {
+        return unwrittenBytes;
     }
 
     /// Evicts all entries that can be read from disk instead.

@@ -136,6 +136,10 @@ public final class RunningMember<R> {
         return setup;
     }
 
+    public long unwrittenBytes() {
+        return loop.unwrittenBytes();
+    }
+
     /// The entry point for all input to the event loop.
     public Inbox<R> inbox() {
         return inbox;

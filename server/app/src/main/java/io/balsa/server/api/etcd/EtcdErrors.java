@@ -70,7 +70,8 @@ final class EtcdErrors {
                     message.equals(Problem.USER_EMPTY.message())
                             ? invalid(message)
                             : etcd(Status.UNAUTHENTICATED, message);
-            case VALUE_UNAVAILABLE -> Status.UNAVAILABLE.withDescription("balsa: " + message);
+            case VALUE_UNAVAILABLE, STEPPED_ASIDE ->
+                    Status.UNAVAILABLE.withDescription("balsa: " + message);
             default ->
                     failure.reason().etcdText().isEmpty()
                             ? etcd(failure.reason().status(), message)

@@ -60,6 +60,10 @@ public final class GrpcConnection {
                         .withDescription("unknown method " + headers.path())
                         .asException();
             }
+            if (client.sheds(method.getMethodDescriptor().getFullMethodName())) {
+                output.goAwayBefore(stream);
+                return null;
+            }
             return begin(stream, headers, method);
         } catch (StatusException rejected) {
             output.send(GrpcHeaders.trailers(stream, rejected.getStatus(), new Metadata(), false));

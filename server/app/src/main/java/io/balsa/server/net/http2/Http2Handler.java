@@ -347,6 +347,12 @@ public final class Http2Handler extends Http2ConnectionHandler {
         goAway(context, lastStream, error, Unpooled.EMPTY_BUFFER, context.newPromise());
     }
 
+    void leave(ChannelHandlerContext context, int lastStream) {
+        goAway(context, lastStream);
+        context.flush();
+        client.throttle().disconnectAfter(LINGER_NANOS);
+    }
+
     private void ping(ChannelHandlerContext context, long data) {
         encoder().writePing(context, false, data, context.newPromise());
         context.flush();

@@ -8,7 +8,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2Connection;
-import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Flags;
@@ -77,7 +76,7 @@ public final class Http2Output {
     public record Data(Http2Stream stream, ByteBuf bytes, boolean isLast, Runnable onWritten)
             implements Frame {}
 
-    private final Http2ConnectionHandler handler;
+    private final Http2Handler handler;
     private final ChannelHandlerContext context;
     private final Http2Connection connection;
     private final Http2RemoteFlowController windows;
@@ -99,8 +98,7 @@ public final class Http2Output {
     private long unsentHeaderBytes;
     private long frames;
 
-    Http2Output(
-            Http2ConnectionHandler handler, ChannelHandlerContext context, StreamLimit streams) {
+    Http2Output(Http2Handler handler, ChannelHandlerContext context, StreamLimit streams) {
         this.streams = streams;
         this.handler = handler;
         this.context = context;
@@ -163,6 +161,12 @@ public final class Http2Output {
             execute(() -> reset(stream, Http2Error.REFUSED_STREAM));
         }
         return canWait;
+    }
+
+    /// Ends the connection, and tells the client that this stream and all later ones were not
+    /// processed (RFC 9113 §6.8). gRPC then retries them on another. Event loop only.
+    public void goAwayBefore(Http2Stream stream) {
+        handler.leave(context, Math.max(0, stream.id() - 2));
     }
 
     /// Abandons a stream, with whatever has not been written. Event loop only.

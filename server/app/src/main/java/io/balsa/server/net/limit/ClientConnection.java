@@ -8,11 +8,13 @@ import io.balsa.server.service.memory.Ledger.Classification.Reserve;
 import io.balsa.server.service.memory.MemoryBudget;
 import io.balsa.server.service.memory.Payer;
 import io.balsa.server.service.memory.Reservation;
+import io.balsa.server.service.pipeline.Endpoints;
 import io.balsa.server.service.request.CallerCredentials;
 import io.balsa.server.service.request.RequestMemory.CallClassifier;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.net.ssl.SSLSession;
@@ -36,19 +39,28 @@ public final class ClientConnection {
     /// RFC 9113 §6.5.2 recommends no less.
     private static final int CALLS_MIN = 100;
 
+    /// A client that is shed connects again at once, so its handshake waits for this long. That
+    /// must leave a probe enough of its second.
+    private static final long RECONNECT_NANOS = 250_000_000;
+
     /// The event that closes a connection once its requests in progress have ended.
     public record Drain() {}
+
+    /// Set on the channel of a connection that has carried a request for the store.
+    public static final AttributeKey<Boolean> USES_STORE = AttributeKey.valueOf("uses store");
 
     /// What all connections of a port share.
     ///
     /// @param sockets counts the open connections, including those that are being displaced
+    /// @param isShedding whether the member has stepped aside
     public record Port(
             ClientPortLimits limits,
             CallClassifier classifier,
             PortMemory memory,
             ConnectionLimit connections,
             ReadThrottle.Pauses pauses,
-            AtomicInteger sockets) {
+            AtomicInteger sockets,
+            AtomicBoolean isShedding) {
         public static Port of(CallClassifier classifier, ClientPortLimits limits, Ledger ledger) {
             return new Port(
                     limits,
@@ -56,13 +68,14 @@ public final class ClientConnection {
                     new PortMemory(ledger, new CompletableFuture<>()),
                     new ConnectionLimit(limits.connectionsMax()),
                     new ReadThrottle.Pauses(),
-                    new AtomicInteger());
+                    new AtomicInteger(),
+                    new AtomicBoolean());
         }
 
         /// Changes the connection limit, and returns what new connections share with the open ones.
         public Port reload(ClientPortLimits changed) {
             connections.resize(changed.connectionsMax());
-            return new Port(changed, classifier, memory, connections, pauses, sockets);
+            return new Port(changed, classifier, memory, connections, pauses, sockets, isShedding);
         }
     }
 
@@ -89,6 +102,7 @@ public final class ClientConnection {
 
     private final MemoryBudget allowance = MemoryBudget.exclusive(ClientPortLimits.ALLOWANCE_BYTES);
     private Reservation input;
+    private boolean usesStore;
 
     /// Admits a new connection, which may displace another.
     public ClientConnection(Channel channel, Port port, boolean hasTls) {
@@ -114,6 +128,9 @@ public final class ClientConnection {
                 });
         this.throttle = new ReadThrottle(port.pauses(), unknown);
         channel.pipeline().addFirst(throttle);
+        if (port.isShedding().get()) {
+            throttle.pauseFor(RECONNECT_NANOS);
+        }
         this.slot = port.connections().admit(address, throttle::disconnect);
         channel.closeFuture().addListener(_ -> port.connections().release(slot));
     }
@@ -157,8 +174,17 @@ public final class ClientConnection {
         return throttle;
     }
 
+    /// Whether a call must go to another member.
+    public boolean sheds(String endpoint) {
+        return port.isShedding().get() && Endpoints.needsStore(endpoint);
+    }
+
     /// Who pays for a request whose headers have arrived.
     public Payer classify(String endpoint, CallerCredentials credentials) {
+        if (!usesStore && Endpoints.needsStore(endpoint)) {
+            usesStore = true;
+            channel.attr(USES_STORE).set(true);
+        }
         var call = port.classifier().classify(endpoint, credentials);
         if (call.isTrusted()) {
             port.connections().trust(slot, call.owner());

@@ -121,12 +121,16 @@ public final class ReadThrottle extends ChannelDuplexHandler {
             unpaid--;
         }
         if (unpaid > 0) {
-            resumeAtNanos = now() + pauses.owners.charge(owner, unpaid * PENALTY_NANOS, now());
-            if (!isPaused) {
-                isPaused = true;
-                setReading(wantsToRead);
-                resumeLater();
-            }
+            pauseFor(pauses.owners.charge(owner, unpaid * PENALTY_NANOS, now()));
+        }
+    }
+
+    void pauseFor(long nanos) {
+        resumeAtNanos = now() + nanos;
+        if (!isPaused) {
+            isPaused = true;
+            setReading(wantsToRead);
+            resumeLater();
         }
     }
 

@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.RaftState.FollowerStatus;
+import io.balsa.raft.RaftState.Slowness;
 import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.FollowerProgress.Phase;
 import io.balsa.raft.model.MemberId;
@@ -13,6 +14,7 @@ import io.balsa.raft.model.MembershipStatus;
 import io.balsa.server.service.health.PeerReports.Known;
 import io.balsa.wire.v1.ClusterHealth;
 import io.balsa.wire.v1.ClusterHealth.Member.State;
+import io.balsa.wire.v1.HealthReport;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /// What one member knows about all members at one time. The leader judges them by their responses
 /// to Raft's messages, and any other member by their reports.
@@ -80,6 +83,44 @@ record ClusterView(
         return progressOf(id) == null && nanosIn(id, State.UNREACHABLE) <= silenceNanosMax
                 ? reportedState(id, known)
                 : stateOf(id);
+    }
+
+    /// Whether the other voters that can serve clients are a quorum.
+    boolean isWellWithoutSelf() {
+        return isQuorumOfOthers(id -> stateOf(id) == State.UP && report(id).getTrouble().isEmpty());
+    }
+
+    /// Whether a quorum has applied more than this member. So it is not just a long command.
+    boolean isOvertaken() {
+        return isQuorumOfOthers(id -> report(id).getAppliedIndex() > state.appliedIndex());
+    }
+
+    private boolean isQuorumOfOthers(Predicate<MemberId> counts) {
+        return state.membership().isQuorum(id -> !id.equals(state.member()) && counts.test(id));
+    }
+
+    /// The default instance unless it is fresh.
+    private HealthReport report(MemberId id) {
+        var known = reports.get(id);
+        return known != null && known.isFresh()
+                ? known.report()
+                : HealthReport.getDefaultInstance();
+    }
+
+    /// Null unless the member's disk is slow.
+    @Nullable String slowDisk(MemberId id) {
+        return SlowDisks.describe(id, reports);
+    }
+
+    /// Null unless this member leads, and that one responds much more slowly than the others.
+    @Nullable Slowness slowResponses(MemberId id) {
+        var follower = state.followers().get(id);
+        return follower == null ? null : follower.slowness();
+    }
+
+    /// See [SteppingAside#trouble].
+    String trouble(MemberId id) {
+        return report(id).getTrouble();
     }
 
     static boolean isMember(RaftState state) {

@@ -46,6 +46,9 @@ final class HealthAssessment {
             "Stop it, run 'balsa member remove %s', and let it join again with an empty data"
                     + " directory.";
 
+    /// A member in another region may take this long.
+    private static final long ROUND_TRIP_NANOS_MAX = 100_000_000;
+
     private static final String CHECK_DISK = "Check the disk, and other processes that use it.";
 
     private static final String REGAIN_QUORUM =
@@ -382,10 +385,8 @@ final class HealthAssessment {
 
     private void checkState(ClusterHealth.Member member) {
         var id = MemberId.of(member.getId());
-        var slowness = SlowDisks.describe(id, view.reports());
-        if (slowness != null) {
-            add(Kind.MEMBER_SLOW, id, "has a slow disk: " + slowness, CHECK_DISK);
-        }
+        var slowness = view.slowDisk(id);
+        checkSpeed(id, slowness);
         switch (member.getState()) {
             case DISK_STALLED -> {
                 if (slowness == null) { // Otherwise it would come and go with each fsync.
@@ -416,6 +417,31 @@ final class HealthAssessment {
                             id,
                             "has a full disk",
                             "Free disk space. The member then recovers automatically.");
+        }
+    }
+
+    private void checkSpeed(MemberId id, @Nullable String slowDisk) {
+        var responses = view.slowResponses(id);
+        if (!view.trouble(id).isEmpty()) {
+            add(
+                    Kind.MEMBER_SLOW,
+                    id,
+                    "cannot serve clients, because "
+                            + view.trouble(id)
+                            + (slowDisk == null ? "" : ": " + slowDisk),
+                    "Check its disk and its log. It comes back by itself.");
+        } else if (slowDisk != null) {
+            add(Kind.MEMBER_SLOW, id, "has a slow disk: " + slowDisk, CHECK_DISK);
+        } else if (responses != null && responses.roundTripNanos() >= ROUND_TRIP_NANOS_MAX) {
+            add(
+                    Kind.MEMBER_SLOW,
+                    id,
+                    "responds slowly: round trip %d ms, the others %d ms"
+                            .formatted(
+                                    responses.roundTripNanos() / 1_000_000,
+                                    Math.ceilDiv(responses.othersNanos(), 1_000_000)),
+                    "Check its CPU and its network. If it is far away, raise the heartbeat"
+                            + " interval to three round trips.");
         }
     }
 

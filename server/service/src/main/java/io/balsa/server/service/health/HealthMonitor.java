@@ -56,6 +56,7 @@ public final class HealthMonitor {
     private final ReplicatedStore store;
     private final LeaderPresence presence;
     private final UpkeepTask upkeep;
+    private final SteppingAside aside;
     private final Supplier<Histogram> fsyncs;
     private final @Nullable ContinuousBackup backups;
     private final int priority;
@@ -98,6 +99,7 @@ public final class HealthMonitor {
             PeerReports peers,
             LeaderPresence presence,
             UpkeepTask upkeep,
+            SteppingAside aside,
             Supplier<Histogram> fsyncs,
             @Nullable ContinuousBackup backups,
             ReportTransport transport,
@@ -107,6 +109,7 @@ public final class HealthMonitor {
         this.peers = peers;
         this.presence = presence;
         this.upkeep = upkeep;
+        this.aside = aside;
         this.fsyncs = fsyncs;
         this.backups = backups;
         this.transport = transport;
@@ -176,10 +179,15 @@ public final class HealthMonitor {
         return view(store.state()).nanosIn(follower, state);
     }
 
-    /// The priority of another member as leader; -1 if it has not reported recently.
+    /// The priority of another member as leader; -1 if it has not reported recently, or is slow.
     public int priorityOf(MemberId member) {
         var known = peers.of(member);
-        return known.isFresh() ? known.report().getPriority() : -1;
+        var view = view(store.state());
+        var isSlow =
+                view.slowDisk(member) != null
+                        || view.slowResponses(member) != null
+                        || !view.trouble(member).isEmpty();
+        return known.isFresh() && !isSlow ? known.report().getPriority() : -1;
     }
 
     /// Sends this member's latest metrics with its reports, so that every member can chart all.
@@ -224,11 +232,16 @@ public final class HealthMonitor {
             sample(state.commitIndex());
             measureStore();
         }
+        aside.poll(() -> view(state), POLL_NANOS);
         var view = state.member().equals(state.leader()) ? view(state) : null;
         var verdict = view == null ? null : assess(view);
         streaks = view == null ? Map.of() : view.nextStreaks(POLL_NANOS);
         log.update(verdict, runtime.scheduler().nanoTime());
-        var summary = verdict == null ? List.of() : VerdictLog.summary(verdict);
+        var summary =
+                List.of(
+                        state.disk(),
+                        aside.trouble(),
+                        verdict == null ? List.of() : VerdictLog.summary(verdict));
         if ((isDue || !summary.equals(sentSummary)) && ClusterView.isMember(state)) {
             sentSummary = summary;
             var report = report(state).setIncarnation(incarnation).setSequence(polls);
@@ -270,6 +283,7 @@ public final class HealthMonitor {
                         .setPriority(priority)
                         .setFsyncP99Micros(fsyncP99Micros)
                         .setFsyncTotalMicros(fsyncTotalMicros)
+                        .setTrouble(aside.trouble())
                         .putAllSamples(samples)
                         .addAllDroppedEntries(droppedEntries)
                         .setWaitsForValue(store.isWaitingForValue())

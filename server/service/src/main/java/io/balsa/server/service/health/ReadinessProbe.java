@@ -87,6 +87,10 @@ public final class ReadinessProbe {
 
     /// Checks now. Completes within little more than a second, never exceptionally.
     public CompletableFuture<Report> probe() {
+        var since = runtime.scheduler().nanoTime();
+        if (store.refusal() != null) {
+            return CompletableFuture.completedFuture(report(since, store.refusal()));
+        }
         var report = new CompletableFuture<Report>();
         synchronized (this) {
             if (inFlight != null) {
@@ -94,7 +98,6 @@ public final class ReadinessProbe {
             }
             inFlight = report;
         }
-        var since = runtime.scheduler().nanoTime();
         var _ =
                 store.confirm(TIMEOUT)
                         .whenComplete((_, failure) -> {

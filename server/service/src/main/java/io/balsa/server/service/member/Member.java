@@ -39,6 +39,7 @@ import io.balsa.server.service.health.PeerReports;
 import io.balsa.server.service.health.ReadinessProbe;
 import io.balsa.server.service.health.ReadinessProbe.CheckResults;
 import io.balsa.server.service.health.ReportTransport;
+import io.balsa.server.service.health.SteppingAside;
 import io.balsa.server.service.join.JoinRequests;
 import io.balsa.server.service.join.JoinRequests.JoinAudit;
 import io.balsa.server.service.lease.LeaseRequests;
@@ -113,6 +114,7 @@ public final class Member implements AutoCloseable {
     private final CompactionLog compactions;
     private final UpkeepTask upkeep;
     private final QuotaReplication quota;
+    private final SteppingAside aside;
     private final HealthMonitor health;
     private final ReportTransport transport;
 
@@ -190,12 +192,16 @@ public final class Member implements AutoCloseable {
         this.quota =
                 new QuotaReplication(
                         store, () -> latest.quota(), upkeep, node.switches(), scheduler);
+        this.aside =
+                new SteppingAside(
+                        node, store, replica.upkeep(), deadlines, raft.limits().inFlightBytesMax());
         this.health =
                 new HealthMonitor(
                         store,
                         peers,
                         leaderPresence,
                         upkeep,
+                        aside,
                         node::diskWrites,
                         backups,
                         transport,
@@ -547,6 +553,10 @@ public final class Member implements AutoCloseable {
 
     public ReadinessProbe readiness() {
         return readiness;
+    }
+
+    public SteppingAside steppingAside() {
+        return aside;
     }
 
     public HealthMonitor health() {

@@ -14,6 +14,7 @@ import io.balsa.server.service.auth.Authenticator.Identity;
 import io.balsa.server.service.memory.Ledger.Account;
 import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.request.CallerCredentials;
+import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.request.RequestMemory;
 import io.balsa.server.service.runtime.ServiceRuntime;
 
@@ -43,6 +44,10 @@ public final class Call implements CallerContext {
     private final Transport transport;
     private final Executor executor;
     private final Cancellation cancellation = new Cancellation();
+
+    /// Decided when the call begins, so that one that the port has accepted is served.
+    private final @Nullable RequestFailure refusal;
+
     private volatile Identity identity;
     private volatile Requester requester;
     private volatile boolean mayWait = true;
@@ -69,6 +74,7 @@ public final class Call implements CallerContext {
         this.executor = executor;
         this.identity = identity;
         this.requester = requesterOf(identity);
+        this.refusal = endpoint.needsStore() ? pipeline.access().store().refusal() : null;
     }
 
     /// Health checks never have a user, and must not queue behind other anonymous clients.
@@ -212,6 +218,10 @@ public final class Call implements CallerContext {
 
     EndpointRules endpoint() {
         return endpoint;
+    }
+
+    @Nullable RequestFailure refusal() {
+        return refusal;
     }
 
     Identity identity() {

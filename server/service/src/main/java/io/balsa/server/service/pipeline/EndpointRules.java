@@ -10,6 +10,14 @@ import io.balsa.server.service.admission.WorkClass;
 public record EndpointRules(
         String name, Access access, Freshness freshness, WorkClass work, Audit audit) {
 
+    /// Whether it is refused by a member that has stepped aside. Probes, monitoring and diagnostics
+    /// are not.
+    boolean needsStore() {
+        return access != Access.PUBLIC
+                && work != WorkClass.MONITORING
+                && freshness != Freshness.RECENT;
+    }
+
     /// Who may call an endpoint.
     public enum Access {
         /// Anyone, at any stage of a member's life. The endpoint exposes no keys, values or users.

@@ -177,6 +177,14 @@ public final class Endpoints {
                 || call.startsWith("GET /readyz/");
     }
 
+    /// Whether a call may be one that a member refuses while it has stepped aside.
+    ///
+    /// @param call see [#isProbe]
+    public static boolean needsStore(String call) {
+        var endpoint = BY_NAME.get(call);
+        return endpoint == null ? !isProbe(call) : endpoint.needsStore();
+    }
+
     /// Whether a call renews leases.
     ///
     /// @param call see [#isProbe]

@@ -126,6 +126,10 @@ public final class Pipeline {
     ///
     /// @param message what `decoder` decodes
     public <T> CompletableFuture<T> serve(Call call, Message message, Decoder<T> decoder) {
+        var refusal = call.refusal();
+        if (refusal != null) {
+            return failedFuture(refusal);
+        }
         var memory = new AtomicReference<@Nullable MemoryBudget>();
         return validate(call, message, decoder, memory)
                 .thenCompose(request -> {

@@ -1,6 +1,9 @@
 package io.balsa.server.service.request;
 
 import io.balsa.server.service.runtime.Scheduler;
+import io.balsa.wire.v1.Reason;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.Comparator;
 import java.util.Set;
@@ -16,6 +19,9 @@ import java.util.concurrent.atomic.LongAdder;
 public final class RequestDeadlines {
     private static final long SWEEP_NANOS = 100_000_000;
 
+    /// The timeout while the member refuses requests.
+    private static final long GRACE_NANOS = 200_000_000;
+
     private final Set<Waiting> inFlight = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isSweepScheduled = new AtomicBoolean();
     private final AtomicLong numbers = new AtomicLong();
@@ -23,6 +29,7 @@ public final class RequestDeadlines {
     private final LongAdder timedOutReads = new LongAdder();
     private final Scheduler clock;
     private final long timeoutNanos;
+    private volatile @Nullable RequestFailure refusal;
 
     /// Creates the deadlines for one member's requests.
     ///
@@ -40,7 +47,23 @@ public final class RequestDeadlines {
 
     /// Whether a request that arrived at `since` has timed out.
     boolean hasExpired(long since) {
-        return now() - since > timeoutNanos;
+        return now() - since > (refusal == null ? timeoutNanos : GRACE_NANOS);
+    }
+
+    /// Makes new calls of clients fail at once, and times out the requests in flight early.
+    ///
+    /// @param reason null to serve them again
+    public void refuse(@Nullable String reason) {
+        refusal =
+                reason == null
+                        ? null
+                        : RequestFailure.dropped(
+                                Reason.STEPPED_ASIDE, reason + ": use another member");
+    }
+
+    /// The failure of new calls that need the store; null if they are served.
+    public @Nullable RequestFailure refusal() {
+        return refusal;
     }
 
     long now() {

@@ -461,6 +461,11 @@ public final class ReplicatedStore {
                 });
     }
 
+    /// See [RequestDeadlines#refusal].
+    public @Nullable RequestFailure refusal() {
+        return deadlines.refusal();
+    }
+
     /// An upper bound of the heap that the replicated state takes.
     public long stateHeapBytes() {
         return store.space().recentIndexBytes();

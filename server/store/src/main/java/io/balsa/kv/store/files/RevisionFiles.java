@@ -18,8 +18,10 @@ import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -81,6 +83,9 @@ public final class RevisionFiles implements ValueSource, Closeable {
     // Totals since the start. Their difference bounds what is only in memory.
     private final AtomicLong appendedBytes = new AtomicLong();
     private final AtomicLong writtenBytes = new AtomicLong();
+
+    /// Counts the reads in progress that have begun since the last [#pendingReads].
+    private volatile AtomicInteger reads = new AtomicInteger();
 
     private volatile long bufferedBytesMax = RevisionWriter.CHUNK_BYTES;
     private volatile Runnable requestWrite = () -> {};
@@ -221,7 +226,7 @@ public final class RevisionFiles implements ValueSource, Closeable {
         writtenBytes.accumulateAndGet(total, Math::max);
     }
 
-    private long bufferedBytes() {
+    long bufferedBytes() {
         return appendedBytes.get() - writtenBytes.get();
     }
 
@@ -320,6 +325,7 @@ public final class RevisionFiles implements ValueSource, Closeable {
         if (isLost(keyValue)) {
             throw ValueUnavailableException.lost(keyValue);
         }
+        var count = beginRead();
         try (var _ = pins.pin()) {
             var file = covering(keyValue.modRevision());
             if (file != null && read(file, keyValue, target)) {
@@ -333,7 +339,21 @@ public final class RevisionFiles implements ValueSource, Closeable {
             throw new IOException("it has been compacted");
         } catch (IOException failure) {
             throw new ValueUnavailableException(keyValue, failure);
+        } finally {
+            count.decrementAndGet();
         }
+    }
+
+    private AtomicInteger beginRead() {
+        var count = reads;
+        count.incrementAndGet();
+        return count;
+    }
+
+    BooleanSupplier pendingReads() {
+        var begun = reads;
+        reads = new AtomicInteger();
+        return () -> begun.get() > 0;
     }
 
     /// The files in use, and then the retired ones, newest first. What a cleaned file lacks may be
@@ -415,6 +435,7 @@ public final class RevisionFiles implements ValueSource, Closeable {
     }
 
     private List<RevisionChanges> read(ChangeBatch batch, long first, long last) {
+        var count = beginRead();
         try (var _ = pins.pin()) {
             for (var next = Math.max(first, Checkpoint.FIRST_CHANGE);
                     next <= last && batch.revisions().isEmpty(); ) {
@@ -425,6 +446,8 @@ public final class RevisionFiles implements ValueSource, Closeable {
             }
         } catch (IOException failure) {
             throw new ValueUnavailableException(first, failure);
+        } finally {
+            count.decrementAndGet();
         }
         return batch.revisions();
     }

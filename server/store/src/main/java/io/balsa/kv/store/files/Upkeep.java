@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -122,6 +123,17 @@ public final class Upkeep implements Closeable {
     /// @param requestWrite makes the caller call [#write] soon. It must not block
     public void writeBehind(long bytesMax, Runnable requestWrite) {
         files.writeBehind(bytesMax, requestWrite);
+    }
+
+    /// The size of the revisions that are only in memory. Thread-safe.
+    public long unwrittenBytes() {
+        return files.bufferedBytes();
+    }
+
+    /// Tells from now on whether any read of values or changes that has begun since the last call
+    /// is still in progress. It does not block.
+    public BooleanSupplier pendingReads() {
+        return files.pendingReads();
     }
 
     /// Writes the latest revisions, without an fsync.

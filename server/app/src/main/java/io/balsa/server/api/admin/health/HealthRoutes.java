@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -110,14 +111,16 @@ public record HealthRoutes(Member member, boolean showsDetails) {
 
     /// A restart does not help an apply thread that waits for the disk.
     private CompletionStage<Optional<String>> applyProblem() {
-        var disk = member.diskProbe();
-        var _ = disk.problem();
-        return member.applyProbe()
-                .problem()
-                .thenApply(problem ->
-                        problem.filter(_ ->
-                                !disk.isWaiting()
-                                        && member.store().state().disk() != DiskState.STALLED));
+        var _ = member.diskProbe().problem();
+        return isDiskWaiting()
+                ? completedStage(Optional.empty())
+                : member.applyProbe()
+                        .problem()
+                        .thenApply(problem -> problem.filter(_ -> !isDiskWaiting()));
+    }
+
+    private boolean isDiskWaiting() {
+        return member.diskProbe().isWaiting() || member.store().state().disk() == DiskState.STALLED;
     }
 
     /// `GET /health`, as in etcd: 200 if the member works, no alarm is active and the cluster
@@ -159,8 +162,10 @@ public record HealthRoutes(Member member, boolean showsDetails) {
             return completedStage(
                     Optional.of("RAFT NO LEADER" + (why.isEmpty() ? "" : ": " + why)));
         }
-        return member.store()
-                .catchUp()
+        var refusal = member.store().refusal();
+        return (refusal == null
+                        ? member.store().catchUp()
+                        : CompletableFuture.failedFuture(refusal))
                 .handle((_, failure) ->
                         Optional.ofNullable(failure)
                                 .map(cause ->
