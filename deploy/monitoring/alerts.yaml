@@ -44,11 +44,11 @@ groups:
         annotations:
           summary: A member of cluster {{ $labels.job }} has a full or stalled disk.
       - alert: BalsaMemberSlow
-        expr: max by (namespace, job) (balsa_health_problems{kind="member_slow"}) > 0
+        expr: max by (namespace, job, problem) (balsa_health_slow_member) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: A member of cluster {{ $labels.job }} is much slower than the others.
+          summary: In cluster {{ $labels.job }}, {{ $labels.problem }}.
       - alert: BalsaDamagedFiles
         expr: max by (namespace, job) (balsa_health_problems{kind="files_damaged"}) > 0
         for: 10m

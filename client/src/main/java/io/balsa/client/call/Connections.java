@@ -13,6 +13,7 @@ import io.balsa.client.internal.ClientRuntime;
 import io.balsa.client.internal.ClientRuntime.InProcessTransport;
 import io.balsa.wire.etcd.AuthGrpc;
 import io.balsa.wire.v1.AdminServiceGrpc;
+import io.balsa.wire.v1.Reason;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -156,6 +157,7 @@ public final class Connections implements AutoCloseable {
         return requireNonNull(sockets)
                 .to(endpoint)
                 .executor(runtime::start)
+                .userAgent(Reason.JAVA_CLIENT)
                 .disableRetry()
                 .keepAliveTime(KEEPALIVE_SECONDS, SECONDS)
                 .keepAliveTimeout(KEEPALIVE_TIMEOUT_SECONDS, SECONDS)

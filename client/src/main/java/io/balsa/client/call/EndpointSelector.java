@@ -1,5 +1,7 @@
 package io.balsa.client.call;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions.Backoff;
 import io.balsa.client.Endpoint;
@@ -13,6 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /// Chooses the member for the first attempt and for each retry.
 public final class EndpointSelector {
+    private static final long DETOUR_NANOS = 10_000_000_000L;
+
     private final List<Endpoint> endpoints;
     private final Connections connections;
     private final ClientRuntime runtime;
@@ -20,6 +24,7 @@ public final class EndpointSelector {
     private final AtomicInteger turn = new AtomicInteger();
     private volatile Endpoint preferred;
     private volatile boolean hasPreferredFailed;
+    private volatile @Nullable Detour detour;
     private volatile @Nullable Endpoint leader;
     private volatile @Nullable CallFailure lastFailure;
 
@@ -53,7 +58,26 @@ public final class EndpointSelector {
         return preferred;
     }
 
-    void prefer(Endpoint endpoint) {
+    /// Sends the calls of `slow` to `fast`: for good if it was preferred, and otherwise for a
+    /// while.
+    void avoid(Endpoint slow, Endpoint fast) {
+        detour = new Detour(slow, fast, runtime.nanoTime() + DETOUR_NANOS);
+        if (slow.equals(preferred)) {
+            prefer(fast);
+        }
+    }
+
+    private record Detour(Endpoint slow, Endpoint fast, long until) {}
+
+    /// The member that stands in for `endpoint`; null unless that is being avoided.
+    private @Nullable Endpoint substitute(Endpoint endpoint) {
+        var known = detour;
+        return known != null && known.slow.equals(endpoint) && runtime.nanoTime() - known.until < 0
+                ? known.fast
+                : null;
+    }
+
+    private void prefer(Endpoint endpoint) {
         preferred = endpoint;
         hasPreferredFailed = false;
     }
@@ -75,7 +99,8 @@ public final class EndpointSelector {
 
     private Endpoint follower() {
         var next = inTurn();
-        return next.equals(leader) ? inTurn() : next;
+        var follower = next.equals(leader) ? inTurn() : next;
+        return requireNonNullElse(substitute(follower), follower);
     }
 
     private Endpoint inTurn() {
@@ -104,9 +129,12 @@ public final class EndpointSelector {
         if (named != null && !named.equals(failed)) {
             leader = named;
         }
-        return searchesLeader(target)
-                ? leader
-                : endpoints.get((endpoints.indexOf(failed) + 1) % endpoints.size());
+        var known = detour;
+        if (known != null && known.fast.equals(failed)) {
+            detour = null;
+        }
+        var following = endpoints.get((endpoints.indexOf(failed) + 1) % endpoints.size());
+        return searchesLeader(target) ? leader : requireNonNullElse(substitute(failed), following);
     }
 
     /// The latest failure of any call, unless one has succeeded since.

@@ -121,7 +121,8 @@ final class RetryingCall<Q, A> {
     }
 
     private boolean isMovable() {
-        return request.target() instanceof Target.AnyMember
+        return (request.target() instanceof Target.AnyMember
+                        || request.target() instanceof Target.Followers)
                 && (request.retryPolicy() == CallRequest.RetryPolicy.READ
                         || request.retryPolicy() == CallRequest.RetryPolicy.ONCE);
     }

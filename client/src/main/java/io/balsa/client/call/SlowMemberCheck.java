@@ -131,7 +131,7 @@ public final class SlowMemberCheck {
                 && now - slow.sentAt >= Math.max(SLOW_NANOS, FACTOR_MIN * (now - probe.sentAt))) {
             suspect = null;
             pausedUntil = now + PAUSE_NANOS;
-            selector.prefer(probe.endpoint);
+            selector.avoid(slow.endpoint, probe.endpoint);
             return attempts.stream().filter(each -> each.endpoint().equals(slow.endpoint)).toList();
         }
         return List.of();

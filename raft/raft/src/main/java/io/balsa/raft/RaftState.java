@@ -132,7 +132,7 @@ public record RaftState(
     /// @param contactAgeNanos the time since its last response, in nanoseconds, when this was
     ///   recorded; [Long#MAX_VALUE] for never
     /// @param snapshot the progress of a snapshot transfer to it; null if there is none
-    /// @param slowness null unless it has been responding much more slowly than the other voters.
+    /// @param slowness null unless it has lately responded much more slowly than the other voters.
     ///   Always null on a [RaftHost], which compares hosts instead
     public record FollowerStatus(
             FollowerProgress progress,

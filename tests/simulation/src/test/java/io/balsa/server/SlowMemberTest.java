@@ -12,6 +12,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.client.AsyncKeys;
 import io.balsa.client.Bytes;
 import io.balsa.client.ClientOptions;
+import io.balsa.client.Consistency;
 import io.balsa.client.KeyRange;
 import io.balsa.client.RangeQuery;
 import io.balsa.server.api.etcd.WatchClient;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -140,7 +142,7 @@ class SlowMemberTest {
         use(other, 400);
 
         assertThat(members.leader(servers)).isNotEqualTo(slow);
-        assertIsAside(slow, "its apply thread is stuck");
+        assertIsAside(slow, "it does not apply entries");
         assertComesBack(slow);
     }
 
@@ -239,6 +241,46 @@ class SlowMemberTest {
         members.await(keys.put("key", "third"));
 
         assertThat(members.now().minus(began)).isLessThan(LATENCY_MAX);
+    }
+
+    @Test
+    void theJavaClientSendsNoFollowerReadsToAFrozenMember() {
+        var slow = members.followers(servers).getFirst();
+        var keys = javaClientOf(members.leader(servers));
+        var query = RangeQuery.of(KeyRange.of(Bytes.of("key"))).with(Consistency.FOLLOWER);
+
+        slow.running().process().control().pause();
+        var began = members.now();
+        for (var i = 0; i < 30; i++) {
+            members.await(keys.range(query));
+        }
+
+        assertThat(members.now().minus(began)).isLessThan(ofMillis(400));
+    }
+
+    @Test
+    void aMemberThatIsSlowWheneverItLeadsGetsItsPriorityBackEverLater() {
+        var first = members.leader(servers);
+        var leadingSeconds = new ArrayList<Integer>();
+        for (var second = 0; second < 300; second++) {
+            var leader = members.leader(servers);
+            if (leader.equals(first)) {
+                leadingSeconds.add(second);
+                suffer(Fault.STARVED_CPU, List.of(first), 1);
+            } else {
+                members.advance(ofSeconds(1));
+                if (leader.running().member().health().priorityOf(first.id()) >= 0) {
+                    members.await(
+                            leader.running()
+                                    .member()
+                                    .node()
+                                    .membership()
+                                    .transferLeadership(first.id()));
+                }
+            }
+        }
+
+        assertThat(leadingSeconds).hasSizeBetween(10, 40);
     }
 
     private AsyncKeys javaClientOf(SimulatedServer first) {

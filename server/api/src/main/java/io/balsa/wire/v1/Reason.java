@@ -100,6 +100,9 @@ public enum Reason {
                     "balsa-error-bin",
                     ProtoUtils.metadataMarshaller(ErrorDetail.getDefaultInstance()));
 
+    /// The user agent of a client that understands the trailer, and chooses its members itself.
+    public static final String JAVA_CLIENT = "balsa-java";
+
     /// What etcd's messages begin with.
     public static final String ETCD_PREFIX = "etcdserver: ";
 

@@ -8,12 +8,10 @@ import io.balsa.raft.model.Role;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.hosting.MemberLogger;
 import io.balsa.raft.node.monitor.RoundTrips;
-import io.balsa.raft.node.runtime.Backoff;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 
 /// Lets a leader hand over when a quorum finds it slow. Runs on the event loop only.
@@ -28,21 +26,16 @@ final class SlowLeadership {
     private final RoundTrips roundTrips;
     private final MemberLogger log;
 
-    /// A leader may be slow because it leads. Then the next one is too.
-    private final Backoff pause;
-
     private long lastStamp = Message.NO_STAMP;
     private long measureAt = NEVER;
     private long measureUntil;
-    private long handedOverAt;
-    private int handovers;
+    private long handOverAt = Long.MIN_VALUE;
 
     SlowLeadership(Timing timing, Raft raft, RoundTrips roundTrips, MemberLogger log) {
         this.timing = timing;
         this.raft = raft;
         this.roundTrips = roundTrips;
         this.log = log;
-        pause = new Backoff(timing.electionMaxNanos(), 300 * timing.electionMaxNanos());
     }
 
     /// Checks whether the response is late, or the heartbeat was.
@@ -83,17 +76,16 @@ final class SlowLeadership {
         if (now < measureAt) {
             return null;
         }
-        var isOver = now >= measureUntil;
-        measureAt = isOver ? NEVER : now + timing.heartbeatNanos();
-        roundTrips.measure(isOver ? List.of() : raft.membership().voters(), now);
-        if (now - handedOverAt > 2 * pause.maxNanos()) {
-            handovers = 0;
+        if (now >= measureUntil && !(isLeader() && roundTrips.isAnySlow())) {
+            measureAt = NEVER;
+            roundTrips.pause();
+            return null;
         }
-        var isPausing = handovers > 0 && now - handedOverAt < pause.nanos(handovers);
-        var next = isPausing ? null : successor();
+        measureAt = now + timing.heartbeatNanos();
+        roundTrips.measure(raft.membership().voters(), now);
+        var next = now < handOverAt ? null : successor();
         if (next != null) {
-            handovers++;
-            handedOverAt = now;
+            handOverAt = now + 2 * timing.electionMaxNanos();
             log.warn(
                     "member {} is transferring leadership to member {}, because the others find"
                             + " it slow. Check its CPU and its network",

@@ -20,12 +20,17 @@ import java.util.TreeSet;
 /// the others, and tells them. A peer is slow if its mean round trip takes over half a heartbeat
 /// interval, and four times the median of the other peers', for several election timeouts in a row.
 public final class RoundTrips {
+    private static final long NEVER = Long.MIN_VALUE;
     private static final int FACTOR_MIN = 4;
 
     /// One pause that is too short for an election spans at most two periods.
     private static final int SLOW_PERIODS_MIN = 3;
 
+    /// Doubles with each relapse, because a peer may be slow only while it leads.
     private static final int FAST_PERIODS_MIN = 5;
+
+    private static final int RELAPSES_MAX = 5;
+    private static final int FORGOTTEN_AFTER_PERIODS = 600;
 
     private final MemberId self;
     private final Timing timing;
@@ -43,6 +48,8 @@ public final class RoundTrips {
 
         @Nullable Slowness slowness;
         boolean findsSelfSlow;
+        int relapses;
+        long slowAt = NEVER;
 
         Peer(long since) {
             this.since = since;
@@ -70,7 +77,7 @@ public final class RoundTrips {
         peers.keySet().retainAll(members);
         if (++requests >= timing.electionMinNanos() / timing.heartbeatNanos()) {
             requests = 0;
-            endPeriod();
+            endPeriod(now);
         }
         for (var member : members) {
             if (!member.equals(self)) {
@@ -80,8 +87,22 @@ public final class RoundTrips {
         }
     }
 
-    private void endPeriod() {
-        peers.values().forEach(this::judge);
+    /// Whether any peer counts as slow.
+    public synchronized boolean isAnySlow() {
+        return peers.values().stream().anyMatch(peer -> peer.slowness != null);
+    }
+
+    /// Forgets all but the relapses, because nothing is measured for a while.
+    public synchronized void pause() {
+        for (var peer : peers.values()) {
+            peer.slowness = null;
+            peer.findsSelfSlow = false;
+            peer.periods = 0;
+        }
+    }
+
+    private void endPeriod(long now) {
+        peers.values().forEach(peer -> judge(peer, now));
         for (var peer : peers.values()) {
             peer.findsSelfSlow &= peer.responses > 0;
             peer.totalNanos = 0;
@@ -89,7 +110,7 @@ public final class RoundTrips {
         }
     }
 
-    private void judge(Peer peer) {
+    private void judge(Peer peer, long now) {
         var others =
                 peers.values().stream()
                         .filter(other -> !other.equals(peer) && other.responses > 0)
@@ -100,10 +121,21 @@ public final class RoundTrips {
         var median = others.length == 0 ? nanos : others[(others.length - 1) / 2];
         var isSlow = nanos > Math.max(harmlessNanos(), FACTOR_MIN * median);
         peer.periods = isSlow == (peer.slowness != null) ? 0 : peer.periods + 1;
-        if (peer.periods == 0 || peer.periods >= (isSlow ? SLOW_PERIODS_MIN : FAST_PERIODS_MIN)) {
-            peer.slowness = isSlow ? new Slowness(nanos, median) : null;
+        var countsAsSlow = peer.slowness != null;
+        if (isSlow && peer.periods >= SLOW_PERIODS_MIN) {
+            var isRelapse =
+                    peer.slowAt != NEVER
+                            && now - peer.slowAt
+                                    < FORGOTTEN_AFTER_PERIODS * timing.electionMinNanos();
+            peer.relapses = isRelapse ? Math.min(peer.relapses + 1, RELAPSES_MAX) : 0;
+            peer.slowAt = now;
             peer.periods = 0;
+            countsAsSlow = true;
+        } else if (!isSlow && peer.periods >= FAST_PERIODS_MIN << peer.relapses) {
+            peer.periods = 0;
+            countsAsSlow = false;
         }
+        peer.slowness = countsAsSlow ? new Slowness(nanos, median) : null;
     }
 
     public synchronized void receive(MemberId from, PeerMessage.Echo echo, long now) {

@@ -6,6 +6,7 @@ import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.net.limit.ReadThrottle;
 import io.balsa.server.service.memory.Payer;
+import io.balsa.wire.v1.Reason;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Grpc;
@@ -60,7 +61,8 @@ public final class GrpcConnection {
                         .withDescription("unknown method " + headers.path())
                         .asException();
             }
-            if (client.sheds(method.getMethodDescriptor().getFullMethodName())) {
+            if (client.sheds(method.getMethodDescriptor().getFullMethodName())
+                    && !readsReasons(headers)) {
                 output.goAwayBefore(stream);
                 return null;
             }
@@ -70,6 +72,11 @@ public final class GrpcConnection {
             throttle().penalize(1);
             return null;
         }
+    }
+
+    /// Such a client would take a GOAWAY for a lost connection, and its write for in doubt.
+    private static boolean readsReasons(Http2Headers headers) {
+        return String.valueOf(headers.get("user-agent")).startsWith(Reason.JAVA_CLIENT);
     }
 
     private <Q, A> GrpcCall<Q, A> begin(

@@ -227,6 +227,14 @@ record MemberMetrics(Member member, StoreUsage usage, SnapshotChain snapshot) {
                             .filter(each -> each.getKind() == kind)
                             .count());
         }
+        var slow = out.gauge("balsa_health_slow_member", "1 for each slow member, with the cause.");
+        for (var problem : verdict.getProblemsList()) {
+            if (problem.getKind() == Kind.MEMBER_SLOW) { // Without its figures, which change.
+                slow.set(
+                        Labels.of("problem", problem.getDescription().replaceFirst(":.*|\\.$", "")),
+                        1);
+            }
+        }
         out.gauge(
                         "balsa_health_failures_tolerated",
                         "Voters that can fail without a loss of quorum.")

@@ -231,15 +231,14 @@ public final class Autopilot {
 
     // ---- Priorities ----
 
-    /// The healthy voter with the highest priority, for a leader that shuts down. Null if all have
-    /// the same, so that the longest log decides. Thread-safe.
+    /// The healthy voter with the highest priority, for a leader that shuts down. Null if all are
+    /// healthy and have the same, so that the longest log decides. Thread-safe.
     public @Nullable MemberId successor() {
         var state = node.state();
         var healthy = new TreeMap<Integer, MemberId>();
         for (var voter : state.membership().voters()) {
-            var reported = health.priorityOf(voter);
-            if (reported >= 0 && health.stateOf(voter) == State.UP) {
-                healthy.putIfAbsent(reported, voter);
+            if (!voter.equals(state.member()) && health.stateOf(voter) == State.UP) {
+                healthy.putIfAbsent(health.priorityOf(voter), voter);
             }
         }
         return healthy.size() > 1 ? healthy.lastEntry().getValue() : null;

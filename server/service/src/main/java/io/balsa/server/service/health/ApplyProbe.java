@@ -2,8 +2,6 @@ package io.balsa.server.service.health;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.balsa.kv.store.KvStore;
-import io.balsa.raft.Consistency;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
@@ -25,7 +23,7 @@ public final class ApplyProbe {
     private CompletableFuture<Optional<String>> latest = completedFuture(Optional.empty());
 
     public ApplyProbe(ReplicatedStore store, Scheduler scheduler) {
-        this(() -> store.queryAsCluster(KvStore::revision, Consistency.LOCAL), scheduler);
+        this(store::confirmLocally, scheduler);
     }
 
     ApplyProbe(Supplier<CompletableFuture<?>> localRead, Scheduler scheduler) {

@@ -426,7 +426,7 @@ final class HealthAssessment {
             add(
                     Kind.MEMBER_SLOW,
                     id,
-                    "cannot serve clients, because "
+                    "cannot keep up, because "
                             + view.trouble(id)
                             + (slowDisk == null ? "" : ": " + slowDisk),
                     "Check its disk and its log. It comes back by itself.");

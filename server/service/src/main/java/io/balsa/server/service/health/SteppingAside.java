@@ -39,8 +39,11 @@ public final class SteppingAside {
     /// The time for the others to report the same trouble.
     private static final long NOTICE_NANOS = MILLISECONDS.toNanos(500);
 
-    private static final Backoff RECOVERY = new Backoff(SECONDS.toNanos(2), MINUTES.toNanos(1));
+    private static final Backoff RECOVERY = new Backoff(SECONDS.toNanos(2), SECONDS.toNanos(32));
     private static final long RELAPSE_NANOS = MINUTES.toNanos(5);
+
+    /// A transfer that fails has held up writes.
+    private static final long TRANSFER_PAUSE_NANOS = SECONDS.toNanos(5);
 
     private final Node<?> node;
     private final ReplicatedStore store;
@@ -57,6 +60,7 @@ public final class SteppingAside {
     private long readingNanos;
     private long steadyNanos;
     private long servedNanos;
+    private long transferNanos;
     private int relapses;
 
     /// @param bufferBytesMax how much of the log, and of the revision files, may be unwritten
@@ -91,16 +95,21 @@ public final class SteppingAside {
     /// @param pollNanos the time since the last call
     void poll(Supplier<ClusterView> view, long pollNanos) {
         timeReads(pollNanos);
-        var found = findTrouble(view);
-        var isUnwell = found != null || (isAside() && isLagging);
-        var shouldBeAside = isUnwell && view.get().isWellWithoutSelf();
+        var found = store.hasCaughtUp() ? findTrouble(view) : null;
+        var isDispensable = (found != null || isAside()) && view.get().isWellWithoutSelf();
+        var shouldBeAside = isDispensable && (found != null || view.get().isOvertaken());
         trouble = found != null ? found : isAside() ? trouble : "";
         steadyNanos = shouldBeAside == isAside() ? 0 : steadyNanos + pollNanos;
         servedNanos = isAside() ? 0 : servedNanos + pollNanos;
         relapses = servedNanos > RELAPSE_NANOS ? 0 : relapses;
-        if (steadyNanos >= (isAside() ? RECOVERY.nanos(relapses) : NOTICE_NANOS)) {
+        if (steadyNanos >= (isAside() && isDispensable ? RECOVERY.nanos(relapses) : NOTICE_NANOS)) {
             steadyNanos = 0;
             set(shouldBeAside);
+        }
+        transferNanos = Math.max(0, transferNanos - pollNanos);
+        if (isAside() && transferNanos == 0 && store.state().isLeader()) {
+            transferNanos = TRANSFER_PAUSE_NANOS;
+            var _ = node.membership().transferLeadershipIfLeader();
         }
     }
 
@@ -114,7 +123,7 @@ public final class SteppingAside {
     private @Nullable String findTrouble(Supplier<ClusterView> view) {
         var state = store.state();
         var isWritable = state.disk() == DiskState.WRITABLE;
-        if (isWritable && !isAside()) {
+        if (isWritable) {
             isLagging = false;
         } else {
             var _ = store.confirm(LAG_MAX).whenComplete((_, failure) -> onRead(failure));
@@ -128,7 +137,7 @@ public final class SteppingAside {
             return "its disk is far behind";
         }
         return state.apply() == ApplyState.STALLED && view.get().isOvertaken()
-                ? "its apply thread is stuck"
+                ? "it does not apply entries"
                 : null;
     }
 
@@ -141,7 +150,6 @@ public final class SteppingAside {
         deadlines.refuse(isAside ? "this member has stepped aside, because " + trouble : null);
         if (isAside) {
             LOG.warn("stepping aside, because {}: clients must use the other members", trouble);
-            var _ = node.membership().transferLeadershipIfLeader();
         } else {
             relapses++;
             LOG.info("serving clients again");

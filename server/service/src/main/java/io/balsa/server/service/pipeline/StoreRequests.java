@@ -25,6 +25,7 @@ import io.balsa.server.service.store.StoreResult;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /// Creates store requests for all APIs: validates them, and determines their required permissions
@@ -201,7 +202,11 @@ public record StoreRequests(
                         .execute(call)
                         .thenCompose(response ->
                                 untilFree
-                                        ? store.freeCompacted().thenApply(_ -> response)
+                                        ? store.freeCompacted()
+                                                .thenApply(_ -> response)
+                                                .exceptionallyCompose(failure ->
+                                                        CompletableFuture.failedFuture(
+                                                                RequestFailure.afterWrite(failure)))
                                         : completedFuture(response))
                         .whenComplete(
                                 (_, failure) -> listener.onEnd(Access.WRITE, failure == null)));

@@ -461,6 +461,11 @@ public final class ReplicatedStore {
                 });
     }
 
+    /// Checks once whether the apply thread serves a read.
+    public CompletableFuture<?> confirmLocally() {
+        return readOnce(KvStore::revision, Consistency.LOCAL, ONCE, null);
+    }
+
     /// See [RequestDeadlines#refusal].
     public @Nullable RequestFailure refusal() {
         return deadlines.refusal();

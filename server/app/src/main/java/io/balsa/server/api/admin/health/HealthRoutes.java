@@ -45,7 +45,10 @@ public record HealthRoutes(Member member, boolean showsDetails) {
     /// Adds the routes for health and readiness.
     public void addProbes(HttpApi routes) {
         var apply = member.applyProbe();
-        var localRead = new Check("serializable_read", apply::problem);
+        var localRead =
+                new Check(
+                        "serializable_read",
+                        () -> member.store().refusal() == null ? apply.problem() : readProblem());
         var counts = member.checkResults();
         var isAlive =
                 new HealthChecks(
@@ -64,7 +67,7 @@ public record HealthRoutes(Member member, boolean showsDetails) {
                                 new Check("non_learner", this::learnerProblem)),
                         counts);
         routes.onHandler(GET, "/health", this::health)
-                .onHandler(GET, "/healthz", _ -> apply.problem().thenApply(HealthRoutes::healthz))
+                .onHandler(GET, "/healthz", _ -> applyProblem().thenApply(HealthRoutes::healthz))
                 .onHandler(GET, "/ready", this::ready)
                 .on(GET, "/cluster/health", _ -> Request.immediate(this::verdict))
                 .onHandler(GET, "/livez", isAlive)
