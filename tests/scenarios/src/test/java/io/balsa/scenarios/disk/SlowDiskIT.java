@@ -76,7 +76,8 @@ class SlowDiskIT {
             assertThat(slow.http().put("key" + i, "value" + i)).isTrue();
         }
 
-        for (var member : cluster.without(slow)) {
+        var others = cluster.without(slow);
+        for (var member : others) {
             member.kill();
         }
         for (var member : cluster.members()) {
@@ -84,7 +85,7 @@ class SlowDiskIT {
         }
         // With only one of the two that have the entries.
         slow.start();
-        cluster.without(slow).getFirst().start();
+        others.getFirst().start();
 
         for (var i = 0; i < KEYS; i++) {
             cluster.awaitValue(slow, "key" + i, "value" + i);
