@@ -170,7 +170,11 @@ public final class Call implements CallerContext {
 
     @Override
     public <T> CompletableFuture<T> encode(Callable<T> task) {
-        return pipeline.admission().encode(requester, task);
+        // While the member has stepped aside, its workers may all be waiting for the disk.
+        return endpoint.work() == WorkClass.MONITORING
+                        && pipeline.access().store().refusal() != null
+                ? completedFuture(task).thenComposeAsync(Call::attempt, runtime().background())
+                : pipeline.admission().encode(requester, task);
     }
 
     @Override
