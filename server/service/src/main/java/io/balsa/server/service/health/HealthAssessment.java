@@ -422,6 +422,8 @@ final class HealthAssessment {
 
     private void checkSpeed(MemberId id, @Nullable String slowDisk) {
         var responses = view.slowResponses(id);
+        // A member that waits for a CPU measures slow fsyncs too.
+        var nanosMax = slowDisk == null ? ROUND_TRIP_NANOS_MAX : ROUND_TRIP_NANOS_MAX / 4;
         if (!view.trouble(id).isEmpty()) {
             add(
                     Kind.MEMBER_SLOW,
@@ -430,9 +432,7 @@ final class HealthAssessment {
                             + view.trouble(id)
                             + (slowDisk == null ? "" : ": " + slowDisk),
                     "Check its disk and its log. It comes back by itself.");
-        } else if (slowDisk != null) {
-            add(Kind.MEMBER_SLOW, id, "has a slow disk: " + slowDisk, CHECK_DISK);
-        } else if (responses != null && responses.roundTripNanos() >= ROUND_TRIP_NANOS_MAX) {
+        } else if (responses != null && responses.roundTripNanos() >= nanosMax) {
             add(
                     Kind.MEMBER_SLOW,
                     id,
@@ -442,6 +442,8 @@ final class HealthAssessment {
                                     Math.ceilDiv(responses.othersNanos(), 1_000_000)),
                     "Check its CPU and its network. If it is far away, raise the heartbeat"
                             + " interval to three round trips.");
+        } else if (slowDisk != null) {
+            add(Kind.MEMBER_SLOW, id, "has a slow disk: " + slowDisk, CHECK_DISK);
         }
     }
 
