@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.raft.model.DiskState;
 import io.balsa.simulator.cluster.ClusterSettings;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
@@ -34,12 +35,17 @@ public record SlowDisksAreInvisible(SimulatedCluster cluster, RandomGenerator ra
     private static final long STALL_NANOS =
             MILLISECONDS.toNanos(ClusterSettings.ELECTION_MILLIS_MAX);
 
+    private static final long RECOVERY_NANOS = 60_000_000_000L;
+
     private static final ByteString KEY = ByteString.copyFromUtf8("storage/slow");
 
     @Override
     public void check() {
         var world = cluster.world();
         new EveryoneIsServed(cluster).await(List::of);
+        if (!world.runUntil(this::areAllWell, RECOVERY_NANOS)) {
+            world.fail(getClass(), "a member does not recover from the faults of its disk");
+        }
         var members = cluster.activeMembers();
         var slow = members.get(random.nextInt(members.size()));
         if (slow.state().membership().voters().size() < 3) {
@@ -65,6 +71,14 @@ public record SlowDisksAreInvisible(SimulatedCluster cluster, RandomGenerator ra
             world.count("storage: a leader with a hung disk hands over unnoticed");
         }
         slow.host().machine().unhangDisk();
+    }
+
+    /// A disk that was full counts as full until the next attempt to write.
+    private boolean areAllWell() {
+        return cluster.activeMembers().stream()
+                .allMatch(member ->
+                        member.state().disk() == DiskState.WRITABLE
+                                && member.running().member().store().refusal() == null);
     }
 
     /// A full store rejects a put, which is a response too.
