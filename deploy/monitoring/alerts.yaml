@@ -44,7 +44,7 @@ groups:
         annotations:
           summary: A member of cluster {{ $labels.job }} has a full or stalled disk.
       - alert: BalsaMemberSlow
-        expr: max by (namespace, job, problem) (balsa_health_slow_member) > 0
+        expr: max by (namespace, job, problem) (balsa_health_member_slow) > 0
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -103,7 +103,7 @@ tests:
       - {series: 'balsa_health_problems{job="balsa", instance="a", kind="no_space"}', values: 1x70 0+0x9}
       - {series: 'balsa_health_problems{job="balsa", instance="a", kind="members_diverged"}', values: 1x70 0+0x9}
       - {series: 'balsa_health_problems{job="balsa", instance="a", kind="disk_not_writable"}', values: 1x70 0+0x9}
-      - {series: 'balsa_health_slow_member{job="balsa", instance="a", problem="Member 2 has a slow disk"}', values: 1x70 0+0x9}
+      - {series: 'balsa_health_member_slow{job="balsa", instance="a", problem="Member 2 has a slow disk"}', values: 1x70 0+0x9}
       - {series: 'balsa_health_problems{job="balsa", instance="a", kind="files_damaged"}', values: 1x70 0+0x9}
       - {series: 'balsa_health_problems{job="balsa", instance="a", kind="quota_nearly_reached"}', values: 1x70 0+0x9}
       - {series: 'balsa_health_problems{job="balsa", instance="a", kind="disk_nearly_full"}', values: 1x70 0+0x9}

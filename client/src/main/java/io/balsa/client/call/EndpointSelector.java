@@ -58,8 +58,7 @@ public final class EndpointSelector {
         return preferred;
     }
 
-    /// Sends the calls of `slow` to `fast`: for good if it was preferred, and otherwise for a
-    /// while.
+    /// Sends the calls of `slow` to `fast`: permanently if it was preferred, otherwise for a while.
     void avoid(Endpoint slow, Endpoint fast) {
         detour = new Detour(slow, fast, runtime.nanoTime() + DETOUR_NANOS);
         if (slow.equals(preferred)) {

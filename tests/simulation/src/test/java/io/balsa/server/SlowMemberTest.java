@@ -110,7 +110,7 @@ class SlowMemberTest {
         assertThat(http.get(slow, "/metrics")).startsWith("200");
         assertThat(http.get(members.leader(servers), "/metrics"))
                 .containsPattern(
-                        "balsa_health_slow_member.*Member %s cannot keep up".formatted(slow.id()));
+                        "balsa_health_member_slow.*Member %s cannot keep up".formatted(slow.id()));
         assertThat(http.get(slow, "/health?serializable=true")).startsWith("200");
         slow.host().machine().unhangDisk();
         assertComesBack(slow);

@@ -212,6 +212,18 @@ record MemberMetrics(Member member, StoreUsage usage, SnapshotChain snapshot) {
         out.counter("watch_events_total", "Events sent to watchers.").set(watches.events());
     }
 
+    /// A label has neither the figures of its problem, which change, nor characters to escape.
+    private static void writeSlowMembers(Exposition out, ClusterHealth verdict) {
+        var slow = out.gauge("balsa_health_member_slow", "1 for each slow member, with the cause.");
+        slow.set(Labels.of("problem", ""), 0);
+        for (var problem : verdict.getProblemsList()) {
+            if (problem.getKind() == Kind.MEMBER_SLOW) {
+                var text = problem.getDescription().replaceAll(": [^:]*$|\\.$|[\"\\\\\n]", "");
+                slow.set(Labels.of("problem", text), 1);
+            }
+        }
+    }
+
     private void writeHealth(Exposition out, ClusterHealth verdict) {
         var statuses =
                 out.gauge("balsa_health_status", "1 for the cluster's health, 0 for the others.");
@@ -227,14 +239,7 @@ record MemberMetrics(Member member, StoreUsage usage, SnapshotChain snapshot) {
                             .filter(each -> each.getKind() == kind)
                             .count());
         }
-        var slow = out.gauge("balsa_health_slow_member", "1 for each slow member, with the cause.");
-        for (var problem : verdict.getProblemsList()) {
-            if (problem.getKind() == Kind.MEMBER_SLOW) { // Without its figures, which change.
-                slow.set(
-                        Labels.of("problem", problem.getDescription().replaceFirst(":.*|\\.$", "")),
-                        1);
-            }
-        }
+        writeSlowMembers(out, verdict);
         out.gauge(
                         "balsa_health_failures_tolerated",
                         "Voters that can fail without a loss of quorum.")

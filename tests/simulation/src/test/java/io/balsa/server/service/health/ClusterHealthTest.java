@@ -202,12 +202,13 @@ class ClusterHealthTest {
         servers.getLast().running().process().control().stall("apply", stall);
         new StoreClient(members, leader).put("key", "value");
 
-        assertThat(summary(healthAfter(8, leader))).isEqualTo("HEALTHY 1");
-        assertThat(summary(healthAfter(4, leader))).isEqualTo("DEGRADED 0, MEMBER_LAGGING 3");
+        assertThat(summary(healthAfter(8, leader))).isEqualTo("DEGRADED 1, MEMBER_SLOW 3");
+        assertThat(summary(healthAfter(4, leader)))
+                .isEqualTo("DEGRADED 0, MEMBER_LAGGING 3, MEMBER_SLOW 3");
         assertThat(health(leader).getMembers(2).getLagEntries())
                 .as("the put and its time")
                 .isEqualTo(2);
-        assertThat(summary(healthAfter(5, leader))).isEqualTo("HEALTHY 1");
+        assertThat(summary(healthAfter(7, leader))).isEqualTo("HEALTHY 1");
     }
 
     @Test
