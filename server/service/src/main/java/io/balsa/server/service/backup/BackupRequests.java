@@ -99,11 +99,13 @@ public final class BackupRequests {
     }
 
     /// Without a quorum, falls back to this member's local state. The pipeline has ensured that the
-    /// member is not still catching up. A removed member does not: its cluster has moved on.
+    /// member is not still catching up. A member that is removed or has stepped aside does not: its
+    /// cluster has moved on.
     private CompletableFuture<StoreContent> content(Call call) {
         return content(call, Consistency.LINEARIZABLE)
                 .exceptionallyCompose(failure ->
                         RequestFailure.problem(failure) == null
+                                        && factory.store().refusal() == null
                                         && !NotAMember.isRemoved(factory.store().state())
                                 ? content(call, Consistency.LOCAL)
                                 : failedFuture(failure));
