@@ -13,8 +13,10 @@ import io.balsa.simulator.property.Property;
 import io.balsa.simulator.world.World;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -26,6 +28,7 @@ public final class NoSpaceIsEnforced implements Property {
     private final Ledger ledger;
     private final List<State> states = new ArrayList<>(List.of(new State(false, false)));
     private final Map<MemberId, Quota> quotas = new TreeMap<>();
+    private final Set<List<?>> rejected = new HashSet<>();
     private boolean hasOverflowed;
 
     private record State(boolean isRaised, boolean isAtQuota) {
@@ -75,7 +78,9 @@ public final class NoSpaceIsEnforced implements Property {
     private void onCommit(Ledger.Commit commit) {
         var before = states.getLast();
         if (commit.result() instanceof KvResult.Rejected(_, var problem)) {
-            if (!before.isFull() && problem == Problem.STORE_FULL) {
+            if (problem == Problem.STORE_FULL
+                    && !isRepetition(commit.command())
+                    && !before.isFull()) {
                 onOverflow(commit.command());
             }
             return;
@@ -113,6 +118,13 @@ public final class NoSpaceIsEnforced implements Property {
             world.count("alarms: raised with authentication enabled");
         }
         states.add(after);
+    }
+
+    /// A session repeats its first response, even if there is space by then.
+    private boolean isRepetition(Command command) {
+        return command instanceof Command.Execute(_, var serial, _)
+                && serial != null
+                && !rejected.add(List.of(serial.session(), serial.serial()));
     }
 
     /// A put that would cross the quota is rejected, and the store then counts as full.
