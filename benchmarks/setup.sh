@@ -41,13 +41,20 @@ clean_up() {
 
 # Builds
 
-# Builds the server if necessary, and sets `app` to its installation directory.
+# build_balsa [COMMIT]: builds the source tree, or a commit, if necessary, and sets `app` to its installation directory.
 build_balsa() {
-  local current
+  local current hash source=$tree
   require curl
-  "$balsa" --version >/dev/null
-  read -r current <"$tree/target/app/current"
-  app=$tree/target/app/$current
+  if [ -n "${1:-}" ]; then
+    hash=$(git -C "$tree" rev-parse --verify --quiet "$1^{commit}") || usage_error "'$1' is not a commit"
+    source=$here/target/commits/$hash
+    if [ ! -d "$source" ]; then
+      mkdir -p "$source.new" && git -C "$tree" archive "$hash" | tar -x -C "$source.new" && mv "$source.new" "$source"
+    fi
+  fi
+  JAVA_HOME=$jdk "$source/balsa" --version >/dev/null
+  read -r current <"$source/target/app/current"
+  app=$source/target/app/$current
 }
 
 # Builds the Java benchmarks, and sets `classpath`.

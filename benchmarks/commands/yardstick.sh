@@ -1,13 +1,19 @@
 # CPU time, latency, memory and failover compared with etcd, through etcd's Go client
 #
-# Three members of each, with the same flags and default settings. All loads take about thirteen minutes:
+# Three members of each, with the same flags and default settings. As in production, with mutual TLS (17 minutes):
 #
-#   cold       startup, idle memory and CPU, then puts of 64 clients in spans of 4 s
+#   steady     300 Kubernetes updates a second, from the first second of a new cluster
+#   rolling    a rolling restart under 300 puts and gets a second, from one client that knows all members
+#   connect    500 clients connect to one member at once and read a key, four times
+#   keys       two million keys: filling, 300 puts a second, memory, and a killed member's restart
+#
+# In plaintext, mostly at saturation (11 minutes):
+#
+#   cold       startup, idle memory and CPU
 #   light      CPU time of a new single member for 150 puts a second, and for renewing 5,000 leases
 #   small      puts of 256 bytes and gets, with 1 and 256 clients, warm
 #   k8s        guarded updates of node leases and pods under three watchers with prev_kv, and paginated lists
 #   failover   kill -9 of the leader with that data: the gap in writes, and the time until the member serves again
-#   restart    a rolling restart under 500 puts/s: the p99 latency before and during it, and failed puts
 #   big        puts of 100 KiB
 #
 # Only if they are named, because one needs root, and the other 50 minutes and 30 GB of disk:
@@ -16,7 +22,10 @@
 #   replay     what a Kubernetes cluster does to its store, with mutual TLS. It compacts three times, an API server
 #              restarts and lists everything, and the leader is killed
 
-option loads cold,light,small,k8s,failover,restart,big 'loads to run'
+option loads steady,rolling,connect,keys,cold,light,small,k8s,failover,big 'loads to run'
+option commit '' 'the commit to measure (default: the source tree as it is)'
+option baseline '' 'a commit to compare it with, instead of etcd'
+option warm 40 'seconds for which Balsa warms up before a load at saturation'
 option rounds 5 'rounds of each load'
 option runs 1 'repetitions of everything; --record keeps the median and the range'
 option nodes 5000 'size of the replayed Kubernetes cluster'
@@ -27,22 +36,30 @@ option plot '' 'SVG file for the latency over time of gray or replay'
 etcd_option
 
 main() {
-  local load
+  local load a b other warm_b=5
   local -a loads isolated=()
   mapfile -t loads < <(items loads)
   for load in "${loads[@]}"; do
-    [[ $load =~ ^(cold|light|small|k8s|failover|restart|big|gray|replay)$ ]] || usage_error "unknown load '$load'"
+    [[ $load =~ ^(steady|rolling|connect|keys|cold|light|small|k8s|failover|big|gray|replay)$ ]] || usage_error "unknown load '$load'"
   done
   require go openssl
   [[ ${opt[loads]} != *gray* && ${opt[stall]} == 0 ]] || isolated=(unshare --mount)
-  build_balsa
-  build_etcd
+  build_balsa "${opt[commit]}"
+  a="$app/bin/balsa etcd"
+  if [ -n "${opt[baseline]}" ]; then
+    build_balsa "${opt[baseline]}"
+    b="$app/bin/balsa etcd" other=${opt[baseline]} warm_b=${opt[warm]}
+  else
+    build_etcd
+    b=$etcd other=$(etcd_version)
+  fi
   (cd "$here/yardstick" && go build -o "$scratch/yardstick" .)
   machine
-  printf '\n%-60s %10s %10s\n' '' Balsa "$(etcd_version)"
+  printf '\n%-60s %10s %10s\n' '' "${opt[commit]:-Balsa}" "$other"
   for _ in $(seq "${opt[runs]}"); do
-    TMPDIR=$data "${isolated[@]}" "$scratch/yardstick" -rounds "${opt[rounds]}" -nodes "${opt[nodes]}" -replay "${opt[minutes]}m" \
-      -stall "${opt[stall]}s" -nodes-b "${opt[etcd-nodes]}" -plot "${opt[plot]}" -a "$balsa etcd" -b "$etcd" "${loads[@]}"
+    JAVA_HOME=$jdk TMPDIR=$data "${isolated[@]}" "$scratch/yardstick" -a "$a" -b "$b" -warm "${opt[warm]}s" -warm-b "${warm_b}s" \
+      -rounds "${opt[rounds]}" -nodes "${opt[nodes]}" -nodes-b "${opt[etcd-nodes]}" -replay "${opt[minutes]}m" \
+      -stall "${opt[stall]}s" -plot "${opt[plot]}" "${loads[@]}"
   done
 }
 

@@ -62,7 +62,7 @@ func (c *cluster) connect(i int) {
 	for end := time.Now().Add(3 * time.Minute); time.Now().Before(end); time.Sleep(50 * time.Millisecond) {
 		client, timeout := c.client(c.url(i, 0)), 300*time.Millisecond
 		if c.tls.client != nil {
-			timeout = 3 * time.Second
+			timeout = time.Second
 		}
 		ctx, cancel := context.WithTimeout(bg, timeout)
 		_, err := client.Get(ctx, "x")

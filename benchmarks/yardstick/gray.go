@@ -6,10 +6,7 @@ import (
 	"os/exec"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
-
-	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
 const (
@@ -41,26 +38,6 @@ func shell(dir, script string) {
 	}
 }
 
-// spread sends a third of the requests to each member, whether it responds or not. It returns their latencies in order.
-func (c *cluster) spread(op operation) (millis []float64, errors float64) {
-	millis = make([]float64, grayRate*grayPhase/time.Second)
-	var requests sync.WaitGroup
-	var failed atomic.Int64
-	begin := time.Now()
-	for n := range millis {
-		due := begin.Add(time.Duration(n) * time.Second / grayRate)
-		time.Sleep(time.Until(due))
-		requests.Go(func() {
-			if op(c.clients[n%3], n, len(millis)) != nil {
-				failed.Add(1)
-			}
-			millis[n] = time.Since(due).Seconds() * 1e3
-		})
-	}
-	requests.Wait()
-	return millis, float64(failed.Load())
-}
-
 // mountDisks gives each member a file system of its own, so it must run as root, in its own mount namespace.
 func mountDisks(dir string) (unmount func()) {
 	shell(dir, `for i in 0 1 2; do mkdir $i; truncate -s 16G $i.img; mkfs.ext4 -q $i.img; mount -o loop $i.img $i; done`)
@@ -79,16 +56,15 @@ func runGray(command string, secure mutualTLS) (figures []figure, timeline []flo
 	defer mountDisks(dir)()
 	c := startIn(dir, command, 24000, 3, secure)
 	defer c.killAll()
-	putAndGet := []operation{put(10000, 256), get()}
-	mixed := func(client *clientv3.Client, n, of int) error { return putAndGet[n%2](client, n, of) }
+	mixed := putsAndGets()
 	c.run(64, 20*time.Second, mixed)
 	for _, fault := range diskFaults {
 		var freezer sync.WaitGroup
 		freezer.Go(func() { fault.strike(c) })
-		millis, errors := c.spread(mixed)
+		r := c.paced(c.clients, grayRate, grayPhase, mixed)
 		freezer.Wait()
-		figures = append(figures, figure{fault.name + ": p99 ms", p99(millis)}, figure{fault.name + ": errors", errors})
-		for inWindow := range slices.Chunk(millis, int(grayRate*grayWindow/time.Second)) {
+		figures = append(figures, figure{fault.name + ": p99 ms", p99(r.millis)}, figure{fault.name + ": errors", r.errors})
+		for inWindow := range slices.Chunk(r.millis, int(grayRate*grayWindow/time.Second)) {
 			timeline = append(timeline, p99(inWindow))
 		}
 		time.Sleep(3 * time.Second)
@@ -102,9 +78,7 @@ func compareGray(a, b string) {
 	secure := newMutualTLS(dir)
 	ofA, timelineOfA := runGray(a, secure)
 	ofB, timelineOfB := runGray(b, secure)
-	for i, each := range ofA {
-		row(each.name, each.value, ofB[i].value)
-	}
+	rows(ofA, ofB)
 	var marks []mark
 	for i, fault := range diskFaults {
 		marks = append(marks, mark{(float64(i) + 0.5) / float64(len(diskFaults)), fault.name})

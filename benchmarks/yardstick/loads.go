@@ -39,6 +39,11 @@ func get(options ...clientv3.OpOption) operation {
 	}
 }
 
+func putsAndGets() operation {
+	both := []operation{put(10000, 256), get()}
+	return func(client *clientv3.Client, worker, of int) error { return both[worker%2](client, worker, of) }
+}
+
 // kubernetes is what three API servers do: updates guarded by a revision, of node leases (500 B, two of three)
 // and pods (6 KiB), each seen by three watches with the previous value. It also counts the events.
 func kubernetes(c *cluster) (operation, *atomic.Int64) {

@@ -47,6 +47,54 @@ func (c *cluster) run(workers int, d time.Duration, op operation) result {
 	return result{n / time.Since(begin).Seconds(), all[len(all)/2], all[len(all)*99/100], (c.cpuSeconds() - cpu) * 1e6 / n, float64(errors.Load())}
 }
 
+type pacedResult struct {
+	millis      []float64 // in the order of the requests
+	cpu, errors float64
+}
+
+// paced sends requests at a fixed rate, through the clients in turn. Latency counts from when a request was due, so
+// a stall counts for every request that it delays.
+func (c *cluster) paced(clients []*clientv3.Client, perSecond int, d time.Duration, op operation) pacedResult {
+	const workers = 512
+	millis := make([]float64, perSecond*int(d.Seconds()))
+	var wg sync.WaitGroup
+	var errors atomic.Int64
+	cpu, begin := c.cpuSeconds(), time.Now()
+	for w := range workers {
+		wg.Go(func() {
+			for n := w; n < len(millis); n += workers {
+				due := begin.Add(time.Duration(n) * time.Second / time.Duration(perSecond))
+				time.Sleep(time.Until(due))
+				if op(clients[n%len(clients)], w, workers) != nil {
+					errors.Add(1)
+				}
+				millis[n] = time.Since(due).Seconds() * 1e3
+			}
+		})
+	}
+	wg.Wait()
+	return pacedResult{millis, (c.cpuSeconds() - cpu) * 1e6 / float64(len(millis)), float64(errors.Load())}
+}
+
+func (r pacedResult) figures(name string) []figure {
+	return []figure{
+		{name + ": p50 ms", median(r.millis)}, {name + ": p99 ms", p99(r.millis)},
+		{name + ": CPU µs", r.cpu}, {name + ": errors", r.errors},
+	}
+}
+
+type figure struct {
+	name  string
+	value float64
+}
+
+func rows(ofA, ofB []figure) {
+	for i, each := range ofA {
+		row(each.name, each.value, ofB[i].value)
+	}
+}
+
+func p99(values []float64) float64    { return slices.Sorted(slices.Values(values))[len(values)*99/100] }
 func median(values []float64) float64 { return slices.Sorted(slices.Values(values))[len(values)/2] }
 func row(name string, a, b float64) {
 	ratio := a / b

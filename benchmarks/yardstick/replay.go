@@ -206,13 +206,6 @@ func diskMiB(dir string) (sum float64) {
 	return sum
 }
 
-func p99(values []float64) float64 { return slices.Sorted(slices.Values(values))[len(values)*99/100] }
-
-type figure struct {
-	name  string
-	value float64
-}
-
 // runReplay returns its figures, and the p99 of the writes in each window.
 func runReplay(name, command string, count int, secure mutualTLS) (figures []figure, timeline []float64) {
 	dir := scratch()
