@@ -40,6 +40,7 @@ import java.util.concurrent.Executor;
 final class SocketChannels {
     private static final int THREADS = 1;
 
+    private final ClosedClientInterceptor calls = new ClosedClientInterceptor();
     private final EventLoopGroup loops;
     private final ChannelFactory<Channel> socket;
     private final @Nullable Credentials credentials;
@@ -73,7 +74,7 @@ final class SocketChannels {
                 builder(endpoint)
                         .channelFactory(socket, InetSocketAddress.class)
                         .eventLoopGroup(loops)
-                        .intercept(new ClosedClientInterceptor());
+                        .intercept(calls);
         return tls == null ? builder.usePlaintext() : builder.sslContext(tls.context());
     }
 
@@ -91,6 +92,7 @@ final class SocketChannels {
         if (credentials != null) {
             credentials.close();
         }
+        calls.close(nanosMax);
         loops.shutdownGracefully(0, nanosMax, NANOSECONDS).awaitUninterruptibly();
     }
 
