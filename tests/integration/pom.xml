@@ -181,6 +181,30 @@
               </properties>
             </configuration>
           </execution>
+          <!-- With the JDK's TLS, as on a platform without BoringSSL. -->
+          <execution>
+            <id>jdk-tls</id>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+            <configuration>
+              <argLine>${argLine} -Dio.netty.handler.ssl.noOpenSsl=true</argLine>
+              <dependenciesToScan>
+                <dependency>io.balsa:*:test-jar</dependency>
+              </dependenciesToScan>
+              <includes>
+                <include>io/balsa/tls/**/*Test</include>
+                <include>*Tls*IT</include>
+                <include>Secured*IT</include>
+                <include>Certificate*IT</include>
+                <include>PeerVerificationIT</include>
+                <include>SourceAddressGateTest</include>
+              </includes>
+              <reportsDirectory>${project.build.directory}/jdk-tls-reports</reportsDirectory>
+              <summaryFile>${project.build.directory}/jdk-tls-reports/failsafe-summary.xml</summaryFile>
+            </configuration>
+          </execution>
           <!-- Members, hosts and the JUnit extension on a file system with Windows' rules. -->
           <execution>
             <id>windows</id>

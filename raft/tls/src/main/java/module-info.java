@@ -1,6 +1,7 @@
 /// Certificates and keys from files, reloaded when they change.
 module io.balsa.tls {
     requires static transitive org.jspecify;
+    requires static io.netty.tcnative.classes.openssl;
     requires transitive io.netty.buffer;
     requires transitive io.netty.handler;
     requires io.netty.codec;

@@ -1,6 +1,8 @@
 package io.balsa.tls;
 
 import io.balsa.tls.TlsPolicy.AllowedNames;
+import io.netty.handler.ssl.OpenSslCertificateException;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +51,8 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
         }
     }
 
+    private static final int X509_V_ERR_CERT_REJECTED = 28;
+
     private final List<X509Certificate> trusted;
     private final AllowedNames allowed;
     private final RevocationList revocations;
@@ -94,7 +98,7 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String keyExchange, SSLEngine engine)
             throws CertificateException {
-        var verified = new HashSet<>(check(chain, Purpose.CLIENT));
+        var verified = new HashSet<>(check(chain, Purpose.CLIENT, engine));
         Stream.of(chain).filter(trusted::contains).forEach(verified::add);
         engine.getHandshakeSession().putValue(Credentials.VERIFIED_CERTIFICATES, verified);
     }
@@ -114,8 +118,7 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String keyExchange, SSLEngine engine)
             throws CertificateException {
-        check(chain, Purpose.SERVER);
-        checkHost(chain[0], engine.getSSLParameters(), engine.getPeerHost());
+        check(chain, Purpose.SERVER, engine);
     }
 
     @Override
@@ -139,6 +142,23 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
                 && !CertificateNames.of(certificate).isValidFor(host)) {
             throw new RejectedCertificateException(
                     "is not valid for the address that was dialled (%s)".formatted(host));
+        }
+    }
+
+    private List<X509Certificate> check(X509Certificate[] chain, Purpose purpose, SSLEngine engine)
+            throws CertificateException {
+        try {
+            var path = check(chain, purpose);
+            if (purpose == Purpose.SERVER) {
+                checkHost(chain[0], engine.getSSLParameters(), engine.getPeerHost());
+            }
+            return path;
+        } catch (CertificateException rejected) {
+            // Without a code, BoringSSL tells the other side of an internal error.
+            throw engine instanceof ReferenceCountedOpenSslEngine
+                    ? new OpenSslCertificateException(
+                            rejected.getMessage(), rejected, X509_V_ERR_CERT_REJECTED)
+                    : rejected;
         }
     }
 

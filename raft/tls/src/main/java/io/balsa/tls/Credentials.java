@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +16,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
 /// The certificate and key of this process, and the CAs that it trusts, loaded from files that may
 /// be rotated while it runs.
@@ -44,7 +47,7 @@ public final class Credentials implements AutoCloseable {
     private final ScheduledExecutorService watch;
     private final ExpiryWarnings warnings;
     private volatile LoadedCredentials loaded;
-    private volatile SSLContext context;
+    private volatile Current current;
     private volatile List<Object> stamps = List.of();
     private TlsFileContents lastLoaded;
     private RevocationList revocations;
@@ -59,7 +62,7 @@ public final class Credentials implements AutoCloseable {
         this.lastLoaded = TlsFileContents.read(files);
         this.loaded = LoadedCredentials.of(lastLoaded, clock.instant());
         this.revocations = RevocationList.read(files.revocations());
-        this.context = loaded.newContext(revocations);
+        this.current = loaded.current(revocations);
         warnOfDefect();
         this.warnings = new ExpiryWarnings(name);
         // Its thread starts with its first task.
@@ -105,13 +108,30 @@ public final class Credentials implements AutoCloseable {
         return new Credentials(name, files, clock);
     }
 
+    /// What new connections use, until the next reload.
+    ///
+    /// @param context for the JDK's TLS
+    /// @param keys for another provider; null if this process presents no certificate
+    /// @param trust for another provider
+    /// @param presented the certificates of `keys`, without their issuers
+    public record Current(
+            SSLContext context,
+            @Nullable KeyManager keys,
+            TrustManager trust,
+            List<X509Certificate> presented) {}
+
     /// The context for new connections.
     public SSLContext context() {
+        return current().context();
+    }
+
+    /// Reloads the files first, if they have changed.
+    public Current current() {
         var now = TlsFileContents.stamps(files);
         if (!now.equals(stamps)) {
             reloadWhatIsValid(now);
         }
-        return context;
+        return current;
     }
 
     /// Leaves it to [#poll] to report problems, which may be over in a moment.
@@ -206,7 +226,7 @@ public final class Credentials implements AutoCloseable {
     private void use(LoadedCredentials loaded) {
         warnOfRisks(this.loaded.peer(), loaded.peer());
         this.loaded = loaded;
-        context = loaded.newContext(revocations);
+        current = loaded.current(revocations);
         warnOfDefect();
         LOG.info(
                 "reloaded the TLS files for {}{}",
@@ -230,7 +250,7 @@ public final class Credentials implements AutoCloseable {
     private void use(RevocationList found) {
         if (!found.equals(revocations)) {
             revocations = found;
-            context = loaded.newContext(found);
+            current = loaded.current(found);
             if (found.problem() == null) {
                 LOG.info("reloaded the revocation list for {}", name);
             } else {

@@ -88,15 +88,24 @@ record LoadedCredentials(
         }
     }
 
-    /// A context that presents the certificates and trusts the CAs.
-    SSLContext newContext(RevocationList revocations) {
+    /// What presents the certificates and trusts the CAs.
+    Credentials.Current current(RevocationList revocations) {
         try {
             var keys = own == null && verifier == null ? generated() : own;
-            return NonResumingContext.of(
-                    keys == null ? null : new KeyManager[] {keys},
+            var trust =
                     verifier == null
-                            ? InsecureTrustManagerFactory.INSTANCE.getTrustManagers()
-                            : new TrustManager[] {verifier.with(revocations)});
+                            ? InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0]
+                            : verifier.with(revocations);
+            var context =
+                    NonResumingContext.of(
+                            keys == null ? null : new KeyManager[] {keys},
+                            new TrustManager[] {trust});
+            var chains = keys == null ? List.<KeyedChain>of() : keys.all();
+            return new Credentials.Current(
+                    context,
+                    keys,
+                    trust,
+                    chains.stream().map(each -> each.chain().get(0)).toList());
         } catch (GeneralSecurityException | IOException broken) {
             throw new IllegalStateException("this JVM does not support TLS", broken);
         }

@@ -2,8 +2,10 @@ package io.balsa.tls;
 
 import org.jspecify.annotations.Nullable;
 
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -12,7 +14,9 @@ import javax.net.ssl.SSLHandshakeException;
 
 /// Explains why a TLS handshake failed, from this side's point of view.
 public final class TlsFailures {
-    private static final Pattern ALERT = Pattern.compile("Received fatal alert: (\\w+)");
+    /// As the JDK and BoringSSL name an alert that they have received.
+    private static final Pattern ALERT =
+            Pattern.compile("(?:Received fatal alert: |:(?:SSLV3|TLSV1)_(?:ALERT_)?)(\\w+)");
 
     /// Bounds the walk along the cause chain.
     private static final int DEPTH_MAX = 20;
@@ -21,7 +25,7 @@ public final class TlsFailures {
 
     /// The explanation, or empty if TLS was not the cause.
     public static Optional<String> explain(Throwable failure) {
-        @Nullable SSLException found = null;
+        @Nullable Throwable found = null;
         var depth = 0;
         for (var cause = failure;
                 cause != null && depth < DEPTH_MAX;
@@ -33,8 +37,9 @@ public final class TlsFailures {
             } else if (cause instanceof CertificateNotYetValidException) {
                 return Optional.of(
                         "its certificate is not valid yet: check the clocks of both sides");
-            } else if (cause instanceof SSLException broken) {
-                found = broken;
+            } else if (cause instanceof SSLException
+                    || (found != null && cause instanceof CertificateException)) {
+                found = cause;
             } else if (String.valueOf(cause.getMessage()).contains("Unexpected plaintext alert")) {
                 return Optional.of("it gave up during the TLS handshake, probably after a timeout");
             }
@@ -58,8 +63,13 @@ public final class TlsFailures {
 
     private static String message(String message) {
         if (message.contains("Empty client certificate chain")
-                || message.contains("Empty server certificate chain")) {
+                || message.contains("Empty server certificate chain")
+                || message.contains("PEER_DID_NOT_RETURN_A_CERTIFICATE")) {
             return "it presented no certificate";
+        } else if (message.contains("UNSUPPORTED_PROTOCOL")) {
+            return "it offers none of the allowed TLS versions";
+        } else if (message.contains("NO_SHARED_CIPHER")) {
+            return "TLS failed: no cipher suites in common";
         } else if (message.contains("not an SSL/TLS record")) {
             return "it does not speak TLS: compare the TLS settings of both sides";
         } else if (message.contains("PKIX path") || message.contains("valid certification path")) {
@@ -70,7 +80,9 @@ public final class TlsFailures {
                     .formatted(message);
         }
         var alert = ALERT.matcher(message);
-        return alert.find() ? explainAlert(alert.group(1)) : "TLS failed: " + message;
+        return alert.find()
+                ? explainAlert(alert.group(1).toLowerCase(Locale.ROOT))
+                : "TLS failed: " + message;
     }
 
     private static String explainAlert(String alert) {

@@ -13,9 +13,10 @@ import io.balsa.tls.TlsPolicy.AllowedNames;
 import io.balsa.tls.TlsPolicy.Protocols;
 import io.balsa.tls.TlsPolicy.Verification;
 import io.balsa.tls.netty.NettyTls;
+import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.OpenSslEngine;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
@@ -30,10 +31,14 @@ import org.bouncycastle.cert.jcajce.JcaX509v2CRLBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -75,8 +80,8 @@ class TlsPolicyTest {
 
         assertThat(connect(member, old)).isEqualTo(ACCEPTED);
         assertThat(connect(member, recent)).isEqualTo(ACCEPTED);
-        assertThat(connect(old, recent)).contains("TLSv1.2");
-        assertThat(connect(recent, old)).contains("TLSv1.3");
+        assertThat(connect(old, recent)).contains("accepts none of the offered TLS versions");
+        assertThat(connect(recent, old)).contains("accepts none of the offered TLS versions");
     }
 
     @Test
@@ -182,12 +187,12 @@ class TlsPolicyTest {
         var unusual = files(recipe).asPeer();
 
         assertThat(connect(unusual, unusual)).isEqualTo(ACCEPTED);
-        assertThat(connect(open(member), open(unusual), "two.example")).contains("not valid for");
-        assertThat(connect(files(recipe.buildIssuedBy(newAuthority())), member))
+        assertThat(connect(open(unusual), open(unusual), "two.example")).contains("not valid for");
+        assertThat(connect(files(recipe.buildIssuedBy(newAuthority())), unusual))
                 .contains("not signed by a trusted CA");
-        assertThat(connect(files(recipe.copy().addExtendedKeyUsageServerAuth()), member))
+        assertThat(connect(files(recipe.copy().addExtendedKeyUsageServerAuth()), unusual))
                 .contains("lacks extendedKeyUsage=clientAuth");
-        assertThat(connect(lenient(files(expired(recipe))), member)).contains("has expired");
+        assertThat(connect(lenient(files(expired(recipe))), unusual)).contains("has expired");
     }
 
     /// Otherwise a session would outlast the certificates that were verified for it.
@@ -229,17 +234,19 @@ class TlsPolicyTest {
                         .sslProvider(SslProvider.JDK)
                         .protocols(version)
                         .build();
-        var ownClient = NettyTls.forClient(own, List.of()).context();
-        var ownServer = NettyTls.forServer(own, ClientAuth.REQUIRE, List.of()).context();
+        Side otherClient = channel -> client.newHandler(channel.alloc(), HOST, 2380);
+        Side otherServer = channel -> server.newHandler(channel.alloc());
+        var ownClient = dialling(NettyTls.forClient(own, List.of()), HOST);
+        var ownServer = accepting(NettyTls.forServer(own, ClientAuth.REQUIRE, List.of()));
 
         var counts = new ArrayList<Integer>();
         for (var sides :
                 List.of(
-                        List.of(client, server),
-                        List.of(client, ownServer),
-                        List.of(ownClient, server))) {
+                        List.of(otherClient, otherServer),
+                        List.of(otherClient, ownServer),
+                        List.of(ownClient, otherServer))) {
             for (var i = 0; i < 3; i++) {
-                assertThat(connect(sides.getFirst(), sides.getLast(), HOST)).isEqualTo(ACCEPTED);
+                assertThat(connect(sides.getFirst(), sides.getLast())).isEqualTo(ACCEPTED);
             }
             counts.add(verified.getAndSet(0));
         }
@@ -265,12 +272,42 @@ class TlsPolicyTest {
                 .contains("not signed by a trusted CA");
     }
 
-    @Test
-    void acceptsEd25519() throws Exception {
-        var edwards =
-                files(certificate("CN=a", HOST).algorithm(CertificateBuilder.Algorithm.ed25519));
+    @ParameterizedTest
+    @EnumSource(names = {"ecp256", "ecp384", "rsa2048", "ed25519"})
+    void acceptsEveryKindOfKey(CertificateBuilder.Algorithm algorithm) throws Exception {
+        var files = files(certificate("CN=a", HOST).algorithm(algorithm));
 
-        assertThat(connect(edwards, edwards)).isEqualTo(ACCEPTED);
+        assertThat(connect(files, files)).isEqualTo(ACCEPTED);
+    }
+
+    /// BoringSSL can find out only in the handshake that it does not support the other side.
+    @Test
+    void acceptsAnUnusualCertificateOfTheOtherSideByTheSecondAttempt() throws Exception {
+        var plain = certificate("CN=a", HOST);
+        for (var unusual :
+                List.of(
+                        plain.copy().algorithm(CertificateBuilder.Algorithm.ed25519),
+                        plain.copy().setKeyUsage(true, KeyUsage.keyEncipherment))) {
+            var other = open(files(unusual));
+            for (var sides : List.of(List.of(open(member), other), List.of(other, open(member)))) {
+                var client = dialling(NettyTls.forClient(sides.getFirst(), List.of()), HOST);
+                var server =
+                        accepting(
+                                NettyTls.forServer(sides.getLast(), ClientAuth.REQUIRE, List.of()));
+                var _ = connect(client, server);
+
+                assertThat(connect(client, server)).isEqualTo(ACCEPTED);
+            }
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void usesBoringSslUnlessItIsTurnedOff() throws Exception {
+        var tls = NettyTls.forServer(open(member), ClientAuth.REQUIRE, List.of());
+
+        assertThat(tls.accept(new EmbeddedChannel(), 0).engine() instanceof OpenSslEngine)
+                .isNotEqualTo(Boolean.getBoolean("io.netty.handler.ssl.noOpenSsl"));
     }
 
     @Test
@@ -380,19 +417,28 @@ class TlsPolicyTest {
         var clientAuth =
                 server.policy().verification().isMutual() ? ClientAuth.REQUIRE : ClientAuth.NONE;
         return connect(
-                NettyTls.forClient(client, List.of()).context(),
-                NettyTls.forServer(server, clientAuth, List.of()).context(),
-                host);
+                dialling(NettyTls.forClient(client, List.of()), host),
+                accepting(NettyTls.forServer(server, clientAuth, List.of())));
     }
 
-    private static String connect(SslContext client, SslContext server, String host) {
+    private static Side dialling(NettyTls tls, String host) {
+        return channel -> tls.dial(channel, InetSocketAddress.createUnresolved(host, 2380), 0);
+    }
+
+    private static Side accepting(NettyTls tls) {
+        return channel -> tls.accept(channel, 0);
+    }
+
+    /// One side of a connection.
+    private interface Side {
+        SslHandler handler(Channel channel);
+    }
+
+    private static String connect(Side client, Side server) {
         var dialling = new EmbeddedChannel();
         var listening = new EmbeddedChannel();
-        var inbound = server.newHandler(listening.alloc());
-        var outbound = client.newHandler(dialling.alloc(), host, 2380);
-        var parameters = outbound.engine().getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        outbound.engine().setSSLParameters(parameters);
+        var inbound = server.handler(listening);
+        var outbound = client.handler(dialling);
         listening.pipeline().addLast(inbound);
         dialling.pipeline().addLast(outbound);
         while (deliver(dialling, listening) || deliver(listening, dialling)) {}

@@ -6,6 +6,7 @@ import io.balsa.tls.Credentials;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslHandler;
 
 import java.security.cert.Certificate;
@@ -21,9 +22,9 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 /// TLS for an accepted connection, with a bound on what its client can make the engine keep.
 ///
 /// The JDK keeps the messages of a handshake as objects, which take up to forty times their bytes.
-/// A usual handshake is part of what any connection costs. Whatever it takes beyond that comes from
-/// the [HandshakeMemory] of its port, or the connection is closed. As in Go, a client may not
-/// renegotiate.
+/// BoringSSL needs less, but has the same bound. A usual handshake is part of what any connection
+/// costs. Whatever it takes beyond that comes from the [HandshakeMemory] of its port, or the
+/// connection is closed. As in Go, a client may not renegotiate.
 final class BoundedSslHandler extends SslHandler {
     private static final int USUAL_BYTES = 32 << 10;
 
@@ -31,6 +32,9 @@ final class BoundedSslHandler extends SslHandler {
     private static final int HELLO_FACTOR = 8;
 
     private static final int BUFFER_FACTOR = 2;
+
+    /// Of a certificate's encoding, in BoringSSL and in Netty's session.
+    private static final int COPIES = 4;
 
     /// The extensions with lists of names: `server_name`, `status_request`, ALPN,
     /// `status_request_v2`, `pre_shared_key` and `certificate_authorities`.
@@ -74,7 +78,7 @@ final class BoundedSslHandler extends SslHandler {
         super.handlerAdded(context);
     }
 
-    /// With the JDK's engine, each call takes at most one record.
+    /// Each call takes at most one record.
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out)
             throws SSLException {
@@ -100,8 +104,7 @@ final class BoundedSslHandler extends SslHandler {
             throw reject(context, in, "it sends records without data");
         }
         if (!wasComplete) {
-            var unusual = handshakeFuture().isDone() ? 0 : handshakeBytes - USUAL_BYTES;
-            if (!reserve(unusual) || !reserveChain()) {
+            if (!reserveForHandshake()) {
                 throw reject(
                         context,
                         in,
@@ -159,24 +162,35 @@ final class BoundedSslHandler extends SslHandler {
         return isReserved;
     }
 
-    /// Only a CA decides what its certificates contain, so those cost nothing.
-    private boolean reserveChain() {
-        var session = requireNonNullElseGet(engine().getHandshakeSession(), engine()::getSession);
-        if (!chain.isEmpty()) {
+    /// The JDK shares a certificate between connections, and BoringSSL has copies for each.
+    private boolean reserveForHandshake() {
+        var bytes = handshakeFuture().isDone() ? 0 : handshakeBytes;
+        if (engine() instanceof ReferenceCountedOpenSslEngine) {
+            var encoded = unverified().stream().mapToLong(HandshakeMemory::encodedBytes).sum();
+            return reserve(bytes + COPIES * encoded - USUAL_BYTES);
+        }
+        if (!reserve(bytes - USUAL_BYTES)) {
+            return false;
+        } else if (!chain.isEmpty()) {
             return true;
         }
+        chain = unverified();
+        return memory.add(chain);
+    }
+
+    /// Only a CA decides what its certificates contain, so those cost nothing.
+    private List<Certificate> unverified() {
+        var session = requireNonNullElseGet(engine().getHandshakeSession(), engine()::getSession);
         try {
             var verified =
                     session.getValue(Credentials.VERIFIED_CERTIFICATES) instanceof Set<?> all
                             ? all
                             : Set.of();
-            chain =
-                    Stream.of(session.getPeerCertificates())
-                            .filter(each -> !verified.contains(each))
-                            .toList();
-            return memory.add(chain);
+            return Stream.of(session.getPeerCertificates())
+                    .filter(each -> !verified.contains(each))
+                    .toList();
         } catch (SSLPeerUnverifiedException none) {
-            return true;
+            return List.of();
         }
     }
 

@@ -45,8 +45,12 @@ final class HandshakeMemory {
     }
 
     private static long bytes(Certificate certificate) {
+        return FACTOR * encodedBytes(certificate);
+    }
+
+    static long encodedBytes(Certificate certificate) {
         try {
-            return (long) FACTOR * certificate.getEncoded().length;
+            return certificate.getEncoded().length;
         } catch (CertificateEncodingException impossible) {
             throw new IllegalStateException("it was received in its encoding", impossible);
         }

@@ -3,6 +3,7 @@ package io.balsa.tls.netty;
 import io.balsa.tls.Credentials;
 import io.balsa.tls.TlsPolicy.Protocols;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
 import io.netty.handler.codec.http2.Http2SecurityUtil;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
@@ -10,19 +11,31 @@ import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBeh
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProtocols;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 
+import org.jspecify.annotations.Nullable;
+
+import java.net.InetSocketAddress;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
 
-/// TLS for Netty connections, with the current certificates. Uses the JDK's TLS provider.
+/// TLS for Netty connections, with the current certificates. Thread-safe.
+///
+/// Handlers use [BoringSsl] where it can serve, and the JDK otherwise. Whether it can take the
+/// other side's certificate shows only in the handshake. So after one has failed, the next
+/// connections with that host use the JDK.
 public final class NettyTls {
     /// HTTP/2, as named in the ALPN extension (RFC 7301).
     public static final String HTTP_2 = "h2";
@@ -36,13 +49,20 @@ public final class NettyTls {
                     "TLS_AES_256_GCM_SHA384",
                     "TLS_CHACHA20_POLY1305_SHA256");
 
+    /// How long a host gets the JDK after a failure, unless it turns out to need it.
+    private static final long FALLBACK_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private static final int FALLBACK_HOSTS_MAX = 10_000;
+
     private final Credentials credentials;
     private final boolean isClient;
     private final ClientAuth clientAuth;
     private final ApplicationProtocolConfig protocols;
     private final HandshakeMemory handshakes =
             new HandshakeMemory(Runtime.getRuntime().maxMemory() / 64);
-    private volatile Wrapped wrapped;
+    private final Map<String, Long> failedAt = new ConcurrentHashMap<>();
+    private final Set<String> needJdk = ConcurrentHashMap.newKeySet();
+    private volatile Contexts contexts;
 
     private NettyTls(
             Credentials credentials,
@@ -60,12 +80,10 @@ public final class NettyTls {
                                 SelectorFailureBehavior.NO_ADVERTISE,
                                 SelectedListenerFailureBehavior.ACCEPT,
                                 protocols);
-        this.wrapped = wrap(credentials.context());
+        this.contexts = new Contexts(credentials.current());
     }
 
-    private record Wrapped(SSLContext source, SslContext context) {}
-
-    /// For outbound connections. The caller must verify the server's host name.
+    /// For outbound connections.
     public static NettyTls forClient(Credentials credentials, List<String> protocols) {
         return new NettyTls(credentials, true, ClientAuth.NONE, protocols);
     }
@@ -79,39 +97,125 @@ public final class NettyTls {
         return new NettyTls(credentials, false, clientAuth, protocols);
     }
 
-    /// The context for the next connection.
+    /// The JDK's context for the next connection. A client must verify the server's host name.
     public SslContext context() {
-        var now = credentials.context();
-        var last = wrapped;
-        if (!last.source.equals(now)) {
-            last = wrap(now);
-            wrapped = last;
-        }
-        return last.context;
+        return contexts().jdk;
     }
 
     /// A handler for an accepted connection. It must be the first in the pipeline.
     ///
     /// @param handshakeNanosMax the connection is closed if the handshake takes longer
-    public SslHandler handler(ByteBufAllocator buffers, long handshakeNanosMax) {
-        var handler = new BoundedSslHandler(context().newEngine(buffers), handshakes);
+    public SslHandler accept(Channel accepted, long handshakeNanosMax) {
+        var host =
+                accepted.remoteAddress() instanceof InetSocketAddress remote
+                        ? remote.getHostString()
+                        : "";
+        var handler = new BoundedSslHandler(engine(accepted.alloc(), host, -1), handshakes);
+        return watched(handler, host, handshakeNanosMax);
+    }
+
+    /// A handler for an outbound connection. The server's certificate must be valid for the host.
+    ///
+    /// @param handshakeNanosMax the connection is closed if the handshake takes longer
+    public SslHandler dial(Channel dialled, InetSocketAddress server, long handshakeNanosMax) {
+        var engine = engine(dialled.alloc(), server.getHostString(), server.getPort());
+        var demands = engine.getSSLParameters();
+        demands.setEndpointIdentificationAlgorithm("HTTPS");
+        engine.setSSLParameters(demands);
+        return watched(new SslHandler(engine), server.getHostString(), handshakeNanosMax);
+    }
+
+    private SSLEngine engine(ByteBufAllocator buffers, String host, int port) {
+        failedAt.computeIfPresent(
+                host, (same, at) -> System.nanoTime() - at < FALLBACK_NANOS ? at : null);
+        var now = contexts();
+        var boringSsl =
+                failedAt.containsKey(host) || needJdk.contains(host) ? null : now.boringSsl();
+        return boringSsl == null
+                ? now.jdk.newEngine(buffers, host, port)
+                : BoringSsl.withoutTickets(boringSsl.newEngine(buffers, host, port));
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // It is the same future.
+    private SslHandler watched(SslHandler handler, String host, long handshakeNanosMax) {
         handler.setHandshakeTimeout(handshakeNanosMax, TimeUnit.NANOSECONDS);
+        handler.handshakeFuture()
+                .addListener(done -> onHandshake(handler.engine(), host, done.cause()));
         return handler;
     }
 
-    private Wrapped wrap(SSLContext source) {
-        var allowed = credentials.policy().protocols();
-        return new Wrapped(
-                source,
-                new JdkSslContext(
-                        source,
-                        isClient,
-                        cipherSuites(allowed),
-                        SupportedCipherSuiteFilter.INSTANCE,
-                        protocols,
-                        clientAuth,
-                        versions(allowed),
-                        false));
+    private void onHandshake(SSLEngine engine, String host, @Nullable Throwable failure) {
+        if (engine instanceof ReferenceCountedOpenSslEngine) {
+            if (failure != null && BoringSsl.hasGivenUp(failure)) {
+                if (failedAt.size() >= FALLBACK_HOSTS_MAX) {
+                    failedAt.clear();
+                }
+                failedAt.put(host, System.nanoTime());
+            }
+        } else if (failure == null
+                && failedAt.containsKey(host)
+                && needJdk.size() < FALLBACK_HOSTS_MAX
+                && hasUnusualCertificate(engine)) {
+            needJdk.add(host);
+        }
+    }
+
+    private static boolean hasUnusualCertificate(SSLEngine engine) {
+        try {
+            return !BoringSsl.supports(engine.getSession().getPeerCertificates()[0]);
+        } catch (SSLPeerUnverifiedException none) {
+            return false;
+        }
+    }
+
+    private Contexts contexts() {
+        var now = credentials.current();
+        var last = contexts;
+        if (!last.source.equals(now)) {
+            last = new Contexts(now);
+            contexts = last;
+        }
+        return last;
+    }
+
+    /// The contexts of both providers, until the next reload.
+    private final class Contexts {
+        private final Credentials.Current source;
+        private final Protocols allowed = credentials.policy().protocols();
+        private final SslContext jdk;
+        private @Nullable SslContext boringSsl;
+        private boolean isTried;
+
+        Contexts(Credentials.Current source) {
+            this.source = source;
+            this.jdk =
+                    new JdkSslContext(
+                            source.context(),
+                            isClient,
+                            cipherSuites(allowed),
+                            SupportedCipherSuiteFilter.INSTANCE,
+                            protocols,
+                            clientAuth,
+                            versions(allowed),
+                            false);
+        }
+
+        /// Made on first use, so that a process without handlers does not load the library.
+        synchronized @Nullable SslContext boringSsl() {
+            if (!isTried && BoringSsl.supports(source, allowed.cipherSuites())) {
+                boringSsl =
+                        BoringSsl.build(
+                                BoringSsl.builder(source, isClient)
+                                        .ciphers(
+                                                cipherSuites(allowed),
+                                                SupportedCipherSuiteFilter.INSTANCE)
+                                        .applicationProtocolConfig(protocols)
+                                        .clientAuth(clientAuth)
+                                        .protocols(versions(allowed)));
+            }
+            isTried = true;
+            return boringSsl;
+        }
     }
 
     private static List<String> cipherSuites(Protocols allowed) {

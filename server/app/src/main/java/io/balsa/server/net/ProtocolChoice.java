@@ -229,7 +229,7 @@ final class ProtocolChoice extends ByteToMessageDecoder {
         @Override
         protected SslHandler newSslHandler(
                 ChannelHandlerContext context, SslContext currentContext) {
-            var handler = tls.handler(context.alloc(), handshakeTimeoutNanos);
+            var handler = tls.accept(context.channel(), handshakeTimeoutNanos);
             context.pipeline().addAfter(context.name(), null, new FailedHandshakes());
             return handler;
         }

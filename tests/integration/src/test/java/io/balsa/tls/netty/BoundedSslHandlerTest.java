@@ -12,6 +12,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
@@ -72,17 +73,22 @@ class BoundedSslHandlerTest {
     @ParameterizedTest
     @ValueSource(ints = {16_000, 1_000})
     void closesHandshakesWithLongListsWhileOthersHaveTheMemory(int recordBytes) throws Exception {
-        assertIsBounded(() -> {
-            var server = accept();
-            server.pipeline().fireChannelRead(records(helloWithAuthorities(), recordBytes));
-            return server;
-        });
+        assertIsBounded(
+                UNUSUAL_MAX,
+                () -> {
+                    var server = accept();
+                    server.pipeline().fireChannelRead(records(helloWithAuthorities(), recordBytes));
+                    return server;
+                });
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
     void closesConnectionsThatEachAppendAnotherLargeCertificate(String version) throws Exception {
-        assertIsBounded(() -> connect(dial(version, large())));
+        // BoringSSL keeps copies of its bytes, and no objects.
+        var max = OpenSsl.isAvailable() ? BYTES / 24_000 : UNUSUAL_MAX;
+
+        assertIsBounded(max, () -> connect(dial(version, large())));
     }
 
     @ParameterizedTest
@@ -143,7 +149,7 @@ class BoundedSslHandlerTest {
     }
 
     @Test
-    void closesAConnectionThatUpdatesItsKeysAndReadsNoResponses() throws Exception {
+    void queuesFewResponsesForAConnectionThatUpdatesItsKeysAndReadsNothing() throws Exception {
         var client = dial("TLSv1.3", authority);
         var server = connect(client);
         server.pipeline()
@@ -159,7 +165,9 @@ class BoundedSslHandlerTest {
             exchange(client, server);
         }
 
-        assertThat(isOpen(server)).isFalse();
+        // The JDK responds to each update, and BoringSSL to all together with its next data.
+        var unsent = server.unsafe().outboundBuffer();
+        assertThat(isOpen(server) ? unsent.totalPendingWriteBytes() : 0).isLessThan(1 << 10);
     }
 
     private static void updateKeys(EmbeddedChannel client) throws Exception {
@@ -168,15 +176,15 @@ class BoundedSslHandlerTest {
     }
 
     /// Usual clients get in meanwhile, and unusual ones do again once another has left.
-    private void assertIsBounded(Callable<EmbeddedChannel> unusual) throws Exception {
+    private void assertIsBounded(int max, Callable<EmbeddedChannel> unusual) throws Exception {
         var first = unusual.call();
         var count = 1;
-        while (count <= UNUSUAL_MAX && isOpen(unusual.call())) {
+        while (count <= max && isOpen(unusual.call())) {
             count++;
         }
 
         assertThat(isOpen(first)).isTrue();
-        assertThat(count).isLessThanOrEqualTo(UNUSUAL_MAX);
+        assertThat(count).isLessThanOrEqualTo(max);
         assertThat(isOpen(connect(dial("TLSv1.3")))).isTrue();
         first.finishAndReleaseAll();
         assertThat(isOpen(unusual.call())).isTrue();
@@ -224,8 +232,7 @@ class BoundedSslHandlerTest {
 
     private EmbeddedChannel accept() {
         var server = channel();
-        server.pipeline()
-                .addFirst(new BoundedSslHandler(port.context().newEngine(server.alloc()), memory));
+        server.pipeline().addFirst(new BoundedSslHandler(port.accept(server, 0).engine(), memory));
         return server;
     }
 

@@ -3,14 +3,12 @@ package io.balsa.raft.transport.protocol;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.transport.protocol.TransportProtocol.StreamListener;
-import io.balsa.tls.netty.NettyTls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
-import io.netty.handler.ssl.SslHandler;
 
 import org.jspecify.annotations.Nullable;
 
@@ -69,24 +67,18 @@ public final class OutboundChannel {
                             protected void initChannel(Channel dialled) {
                                 var tls = sockets.tls();
                                 if (tls != null) {
-                                    dialled.pipeline().addLast(secured(tls.client(), dialled));
+                                    var secured =
+                                            tls.client()
+                                                    .dial(
+                                                            dialled,
+                                                            address,
+                                                            sockets.handshakeNanos());
+                                    dialled.pipeline().addLast(secured);
                                 }
                                 dialled.pipeline().addLast(handlers);
                             }
                         })
                 .connect(sockets.family().socketOf(address));
-    }
-
-    /// The certificate must be valid for the host name.
-    private SslHandler secured(NettyTls tls, Channel dialled) {
-        var handler =
-                tls.context()
-                        .newHandler(dialled.alloc(), address.getHostString(), address.getPort());
-        var demands = handler.engine().getSSLParameters();
-        demands.setEndpointIdentificationAlgorithm("HTTPS");
-        handler.engine().setSSLParameters(demands);
-        handler.setHandshakeTimeout(sockets.handshakeNanos(), TimeUnit.NANOSECONDS);
-        return handler;
     }
 
     private void onConnected(ChannelFuture connected) {

@@ -93,7 +93,7 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
     }
 
     private List<ChannelHandler> tlsHandlers(PeerTls tls, Channel connection) {
-        var handler = tls.server().handler(connection.alloc(), timeoutNanos);
+        var handler = tls.server().accept(connection, timeoutNanos);
         if (tls.verification() == Verification.ADDRESS
                 && connection.remoteAddress() instanceof InetSocketAddress source) {
             Consumer<String> onRejected = why -> reject(connection, "address", why);
