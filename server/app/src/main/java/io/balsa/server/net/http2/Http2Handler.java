@@ -142,7 +142,8 @@ public final class Http2Handler extends Http2ConnectionHandler {
         own = context;
         var output = new Http2Output(this, context, streams);
         unsentBytes = () -> output.unsentHeaderBytes() + writes.bytes();
-        decoder().frameListener(new Frames(exchanges.apply(output), output));
+        var pings = new PingResponses(encoder(), context, output::dataBytes);
+        decoder().frameListener(new Frames(exchanges.apply(output), output, pings));
         connection()
                 .addListener(
                         new Http2ConnectionAdapter() {
@@ -362,13 +363,15 @@ public final class Http2Handler extends Http2ConnectionHandler {
         private final Http2Exchange.Factory exchanges;
         private final Http2Output output;
 
+        private final PingResponses pings;
         private long framesAtPing;
         private int lastStream;
         private int earlyResets;
         private int streamsPeak;
         private long resetsSinceNanos = System.nanoTime();
 
-        Frames(Http2Exchange.Factory exchanges, Http2Output output) {
+        Frames(Http2Exchange.Factory exchanges, Http2Output output, PingResponses pings) {
+            this.pings = pings;
             this.output = output;
             this.exchanges = exchanges;
         }
@@ -445,8 +448,10 @@ public final class Http2Handler extends Http2ConnectionHandler {
         /// gRPC clients measure the bandwidth with a ping whenever they receive data.
         @Override
         public void onPingRead(ChannelHandlerContext context, long data) {
-            client.throttle().penalize(output.frames() == framesAtPing ? 1 : 0);
+            var followsData = output.frames() > framesAtPing;
+            client.throttle().penalize(followsData ? 0 : 1);
             framesAtPing = output.frames();
+            pings.onPing(data, followsData);
         }
 
         @Override
@@ -486,6 +491,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
             decoderEnforceMaxRstFramesPerWindow(0, 0); // It would count every reset.
             encoderEnforceMaxRstFramesPerWindow(
                     Math.min(2 * streamsMax, RESETS_MAX), RESETS_WINDOW_SECONDS);
+            autoAckPingFrame(false);
             gracefulShutdownTimeoutMillis(-1);
             frameListener(new Http2FrameAdapter());
             return super.build();

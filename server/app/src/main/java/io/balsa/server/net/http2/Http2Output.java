@@ -97,6 +97,7 @@ public final class Http2Output {
 
     private long unsentHeaderBytes;
     private long frames;
+    private long dataBytes;
 
     Http2Output(Http2Handler handler, ChannelHandlerContext context, StreamLimit streams) {
         this.streams = streams;
@@ -226,6 +227,7 @@ public final class Http2Output {
             return;
         }
         frames++;
+        dataBytes += frame instanceof Data data ? data.bytes.readableBytes() : 0;
         stream.setProperty(respondedKey, true);
         if (frame.isLast()) {
             stream.setProperty(endedKey, true);
@@ -255,6 +257,11 @@ public final class Http2Output {
     /// How many parts of responses have been written. Event loop only.
     long frames() {
         return frames;
+    }
+
+    /// How many bytes of bodies have been written. Event loop only.
+    long dataBytes() {
+        return dataBytes;
     }
 
     /// Whether any frame of the stream has been written.
