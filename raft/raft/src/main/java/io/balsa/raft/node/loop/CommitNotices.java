@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /// event loop only.
 final class CommitNotices implements PeerTransport.Link {
     /// How long a notice may wait for the next entries.
-    private static final long HOLD_NANOS_MAX = 2_000_000;
+    private static final long HOLD_NANOS_MAX = 5_000_000;
 
     /// Notices wait only after entries have followed this many commits in time. So a writer that
     /// waits for a follower to apply its write is rarely held up.

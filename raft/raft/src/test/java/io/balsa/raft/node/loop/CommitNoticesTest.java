@@ -18,7 +18,7 @@ import java.util.List;
 class CommitNoticesTest {
     private static final MemberId TWO = MemberId.of(2);
     private static final MemberId THREE = MemberId.of(3);
-    private static final long HOLD_NANOS = 2_000_000;
+    private static final long HOLD_NANOS = 5_000_000;
     private static final int STREAK = 8;
 
     private record Sent(MemberId to, PeerMessage message) {}
@@ -115,7 +115,7 @@ class CommitNoticesTest {
     }
 
     @Test
-    void waitsForTwoMillisecondsAtMost() {
+    void waitsForFiveMillisecondsAtMost() {
         write(STREAK, 1);
         notices.send(TWO, committed(5));
         endIteration();
