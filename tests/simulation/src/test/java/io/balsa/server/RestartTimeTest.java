@@ -34,10 +34,24 @@ class RestartTimeTest {
     }
 
     @Test
+    void everyKeyOfATransactionCounts() {
+        var server = members.alone(Map.of("snapshot.entries_max", "500"));
+
+        new StoreClient(members, server).putAtOnce(60);
+        members.advance(LONG);
+        var saved = server.state().log().snapshot();
+        put(server, "a", 1);
+        members.advance(LONG);
+
+        assertThat(saved.index()).isPositive();
+        assertThat(server.state().log().snapshot()).isEqualTo(saved);
+    }
+
+    @Test
     void aLargeIndexIsNotSavedEarly() {
         var server = members.alone(Map.of("snapshot.entries_max", "500"));
 
-        put(server, "a".repeat(200_000), 1);
+        put(server, "a".repeat(800_000), 1);
         put(server, "b", 60);
         members.advance(LONG);
 

@@ -11,6 +11,7 @@ import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KVGrpc.KVBlockingStub;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
+import io.balsa.wire.etcd.TxnRequest;
 
 /// Short forms of the KV API's calls, for tests that fill and empty a store.
 public final class StoreClient {
@@ -24,6 +25,15 @@ public final class StoreClient {
     public long put(String key, String value) {
         var put = PutRequest.newBuilder().setKey(copyFromUtf8(key)).setValue(copyFromUtf8(value));
         return kv.put(put.build()).getHeader().getRevision();
+    }
+
+    /// Puts this many keys in one transaction.
+    public void putAtOnce(int keys) {
+        var all = TxnRequest.newBuilder();
+        for (var key = 0; key < keys; key++) {
+            all.addSuccessBuilder().getRequestPutBuilder().setKey(copyFromUtf8("key " + key));
+        }
+        var _ = kv.txn(all.build());
     }
 
     /// The value of a key that must exist.

@@ -2,6 +2,7 @@ package io.balsa.server.service.upkeep;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.kv.store.model.StoreCounters.Counter;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.Trigger;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
@@ -18,12 +19,19 @@ public final class EarlySnapshots {
     /// How many times as often as by the policy, at most.
     private static final int FREQUENCY_MAX = 10;
 
-    /// Loading this much of the index takes about as long as replaying an entry.
-    private static final long INDEX_BYTES_PER_ENTRY = 1_024;
+    /// Loading this much of the index takes about twice as long as replaying a write.
+    private static final long INDEX_BYTES_PER_WRITE = 4_096;
 
     private final ReplicatedStore store;
     private final Trigger trigger;
     private final long entriesMin;
+
+    // As of the last poll.
+    private long snapshotIndex = -1;
+    private long keyWrites;
+
+    /// At most those that the snapshot covers.
+    private long savedKeyWrites;
 
     private EarlySnapshots(ReplicatedStore store, Trigger trigger, SnapshotPolicy policy) {
         this.store = store;
@@ -37,18 +45,24 @@ public final class EarlySnapshots {
         scheduler.repeat(new EarlySnapshots(store, trigger, policy)::poll, INTERVAL_NANOS);
     }
 
+    /// An entry may be a transaction that writes many keys.
     private void poll() {
         var log = store.state().log();
-        var entries = log.appliedIndex() - log.snapshot().index();
-        if (entries > entriesMin) {
+        if (log.snapshot().index() != snapshotIndex) {
+            snapshotIndex = log.snapshot().index();
+            savedKeyWrites = keyWrites;
+        }
+        keyWrites = store.counters().of(Counter.PUTS) + store.counters().of(Counter.DELETES);
+        var writes = Math.max(log.appliedIndex() - snapshotIndex, keyWrites - savedKeyWrites);
+        if (writes > entriesMin) {
             var _ =
                     store.queryAsCluster(replica -> replica.space().indexBytes(), Consistency.LOCAL)
-                            .thenAccept(indexBytes -> snapshotIfWorthwhile(entries, indexBytes));
+                            .thenAccept(indexBytes -> snapshotIfWorthwhile(writes, indexBytes));
         }
     }
 
-    private void snapshotIfWorthwhile(long entries, long indexBytes) {
-        if (entries >= indexBytes / INDEX_BYTES_PER_ENTRY) {
+    private void snapshotIfWorthwhile(long writes, long indexBytes) {
+        if (writes >= indexBytes / INDEX_BYTES_PER_WRITE) {
             var _ = trigger.snapshot();
         }
     }
