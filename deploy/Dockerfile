@@ -24,7 +24,7 @@ COPY deploy/launcher/jlink.options deploy/launcher/train /tmp/
 RUN "$JAVA_HOME/bin/jlink" @/tmp/jlink.options --add-options=-XX:MaxRAMPercentage=70 \
       --output /opt/balsa/java
 COPY ${JARS}/balsa-cli-*.jar ${JARS}/lib/ /opt/balsa/lib/
-COPY deploy/launcher/balsa deploy/image/healthy /opt/balsa/bin/
+COPY deploy/launcher/balsa deploy/launcher/jvm.options deploy/image/healthy /opt/balsa/bin/
 # Manifests that were written for etcd's image, such as kubeadm's, run the command `etcd`.
 # Training runs a member, so a missing Java module fails the build instead of production.
 RUN chmod 755 /opt/balsa/bin/balsa /opt/balsa/bin/healthy \

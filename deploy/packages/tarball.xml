@@ -18,6 +18,11 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
+      <source>../launcher/jvm.options</source>
+      <outputDirectory>bin</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>README.md</source>
       <fileMode>0644</fileMode>
     </file>

@@ -80,6 +80,7 @@ public final class MemberCommand {
     public static List<String> installLauncher(Path home, String javaOptions) throws IOException {
         var launcher = Files.createDirectories(home.resolve("bin")).resolve("balsa");
         Files.copy(LAUNCHER, launcher);
+        Files.copy(LAUNCHER.resolveSibling("jvm.options"), launcher.resolveSibling("jvm.options"));
         var classPath =
                 Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                         .filter(entry -> !entry.isEmpty())

@@ -36,7 +36,9 @@ class LauncherIT {
     void install() throws IOException {
         var home = directory.resolve("an installation");
         launcher = Files.createDirectories(home.resolve("bin")).resolve("balsa");
-        Files.copy(YamlNode.DEPLOY.resolve("launcher", "balsa"), launcher);
+        for (var name : new String[] {"balsa", "jvm.options"}) {
+            Files.copy(YamlNode.DEPLOY.resolve("launcher", name), launcher.resolveSibling(name));
+        }
         var manifest = new Manifest();
         manifest.getMainAttributes().put(Name.MANIFEST_VERSION, "1.0");
         manifest.getMainAttributes().put(Name.CLASS_PATH, classesOfThisTest());
@@ -94,7 +96,7 @@ class LauncherIT {
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
 
         assertThat(run(directory.resolve("echo"), "/usr/bin:/bin", command).output())
-                .contains("-XX:+UseCompactObjectHeaders", "-Xmx99m");
+                .contains("/bin/jvm.options", "-Xmx99m");
     }
 
     private static void assertStarts(Result result) {
