@@ -777,6 +777,9 @@ public final class Settings {
     /// Keeps to etcd's body of `/health`, and starts with a certificate that others would reject.
     public static final Setting<Boolean> AS_ETCD = internal("as_etcd", FLAG).or(false);
 
+    /// The launcher sets it if the JVM has the profiles of a training run.
+    public static final Setting<Boolean> WARM_UP = internal("warm_up", FLAG).or(false);
+
     public static final Setting<Boolean> MONITORING_ONLY =
             internal("monitoring_only", FLAG).or(false).etcd("enable-grpc-gateway");
     public static final Setting<List<ListenUrl>> HTTP_ONLY_LISTEN =

@@ -218,17 +218,22 @@ public final class StartupSequence {
         var clientPorts = parts.add(new OpenResources());
         var apis = clientPorts.add(new ClientApis(config, member, urls, tracing));
         var grpc = apis.grpc(new MetricsDiagnostics(metrics, process));
-        var accepts = member.readyForConnections();
+        var handlers = handlers(apis, grpc, metrics);
+        CompletableFuture<?> accepts = member.readyForConnections();
+        var clients = handlers.get(Purpose.CLIENTS);
+        if (clients != null && !accepts.isDone() && config.get(Settings.WARM_UP)) {
+            accepts = WarmUp.start(config.portLimits(), clients, member, accepts);
+        }
         var ledger = member.environment().runtime().memory();
         var opener = new ClientPortOpener(config, ledger, clientPorts, failure, accepts, reloads);
-        var port = opener.open(handlers(apis, grpc, metrics), member, metrics);
+        var port = opener.open(handlers, member, metrics);
         clientAddress.set(listen.withPort(port));
         if (port != 0) {
             transport.advertiseToClients(config.clientAddress(port).peerAddress());
         }
         clientPorts.release(apis);
         clientPorts.add(apis); // Its streams must end before the port drains.
-        var ready = whenReady(member, urls);
+        var ready = CompletableFuture.allOf(whenReady(member, urls), accepts);
         return new OpenedMember(
                 member,
                 transport,
