@@ -4,10 +4,10 @@ module io.balsa.tls {
     requires static io.netty.tcnative.classes.openssl;
     requires transitive io.netty.buffer;
     requires transitive io.netty.handler;
+    requires transitive io.netty.transport;
     requires io.netty.codec;
     requires io.netty.codec.http2;
     requires io.netty.common;
-    requires io.netty.transport;
     requires java.naming;
     requires org.bouncycastle.provider;
     requires org.slf4j;
