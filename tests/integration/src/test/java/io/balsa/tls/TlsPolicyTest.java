@@ -302,6 +302,17 @@ class TlsPolicyTest {
     }
 
     @Test
+    void getsAnUnusualCertificateThatIsOptional() throws Exception {
+        var edwards = certificate("CN=a", HOST).algorithm(CertificateBuilder.Algorithm.ed25519);
+        var client = dialling(NettyTls.forClient(open(files(edwards)), List.of()), HOST);
+        var tls = NettyTls.forServer(open(member), ClientAuth.OPTIONAL, List.of());
+        var server = tls.accept(new EmbeddedChannel(), 0);
+
+        assertThat(connect(client, _ -> server)).isEqualTo(ACCEPTED);
+        assertThat(server.engine().getSession().getPeerPrincipal().getName()).isEqualTo("CN=a");
+    }
+
+    @Test
     @EnabledOnOs(OS.LINUX)
     void usesBoringSslUnlessItIsTurnedOff() throws Exception {
         var tls = NettyTls.forServer(open(member), ClientAuth.REQUIRE, List.of());

@@ -200,9 +200,12 @@ public final class NettyTls {
                             false);
         }
 
-        /// Made on first use, so that a process without handlers does not load the library.
+        /// Made on first use, so that a process without handlers does not load the library. Where a
+        /// certificate is optional, a client would silently go without one that is unsupported.
         synchronized @Nullable SslContext boringSsl() {
-            if (!isTried && BoringSsl.supports(source, allowed.cipherSuites())) {
+            if (!isTried
+                    && clientAuth != ClientAuth.OPTIONAL
+                    && BoringSsl.supports(source, allowed.cipherSuites())) {
                 boringSsl =
                         BoringSsl.build(
                                 BoringSsl.builder(source, isClient)
