@@ -13,7 +13,6 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.HashSet;
 import java.util.List;
-import java.util.stream.Stream;
 
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -52,6 +51,9 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
     }
 
     private static final int X509_V_ERR_CERT_REJECTED = 28;
+
+    /// The headers of a certificate and its signature, and the parameters of RSASSA-PSS.
+    private static final int FRAMING_BYTES_MAX = 128;
 
     private final List<X509Certificate> trusted;
     private final AllowedNames allowed;
@@ -98,8 +100,13 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String keyExchange, SSLEngine engine)
             throws CertificateException {
-        var verified = new HashSet<>(check(chain, Purpose.CLIENT, engine));
-        Stream.of(chain).filter(trusted::contains).forEach(verified::add);
+        var path = check(chain, Purpose.CLIENT, engine);
+        var verified = new HashSet<X509Certificate>();
+        for (var each : chain) {
+            if ((path.contains(each) || trusted.contains(each)) && !isPadded(each)) {
+                verified.add(each);
+            }
+        }
         engine.getHandshakeSession().putValue(Credentials.VERIFIED_CERTIFICATES, verified);
     }
 
@@ -128,6 +135,12 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
         var secured = (SSLSocket) socket;
         checkHost(
                 chain[0], secured.getSSLParameters(), secured.getHandshakeSession().getPeerHost());
+    }
+
+    /// Netty keeps bytes that follow a certificate, for which no CA vouches.
+    private static boolean isPadded(X509Certificate certificate) throws CertificateException {
+        var signed = certificate.getTBSCertificate().length + certificate.getSignature().length;
+        return certificate.getEncoded().length > signed + FRAMING_BYTES_MAX;
     }
 
     /// Does nothing unless the caller has turned host name verification on.
