@@ -223,6 +223,7 @@ public final class StartupSequence {
         var clients = handlers.get(Purpose.CLIENTS);
         if (clients != null && !accepts.isDone() && config.get(Settings.WARM_UP)) {
             accepts = WarmUp.start(config.portLimits(), clients, member, accepts);
+            member.readiness().awaitWarmUp(accepts);
         }
         var ledger = member.environment().runtime().memory();
         var opener = new ClientPortOpener(config, ledger, clientPorts, failure, accepts, reloads);
@@ -233,7 +234,7 @@ public final class StartupSequence {
         }
         clientPorts.release(apis);
         clientPorts.add(apis); // Its streams must end before the port drains.
-        var ready = CompletableFuture.allOf(whenReady(member, urls), accepts);
+        var ready = whenReady(member, urls);
         return new OpenedMember(
                 member,
                 transport,

@@ -28,6 +28,7 @@ public final class ReadinessProbe {
 
     private final CompletableFuture<Void> firstReady = new CompletableFuture<>();
     private volatile boolean isReady;
+    private volatile CompletableFuture<?> warmUp = CompletableFuture.completedFuture(true);
 
     // Guarded by this.
     private @Nullable CompletableFuture<Report> inFlight;
@@ -50,6 +51,11 @@ public final class ReadinessProbe {
     public synchronized void listen(Consumer<Boolean> listener) {
         this.listener = listener;
         listener.accept(isReady);
+    }
+
+    /// The member is not ready until it has warmed up.
+    public void awaitWarmUp(CompletableFuture<?> warmUp) {
+        this.warmUp = warmUp;
     }
 
     /// Starts the periodic check.
@@ -88,6 +94,10 @@ public final class ReadinessProbe {
     /// Checks now. Completes within little more than a second, never exceptionally.
     public CompletableFuture<Report> probe() {
         var since = runtime.scheduler().nanoTime();
+        if (!warmUp.isDone()) {
+            var failure = new IllegalStateException("the member is catching up and warming up");
+            return CompletableFuture.completedFuture(report(since, failure));
+        }
         if (store.refusal() != null) {
             return CompletableFuture.completedFuture(report(since, store.refusal()));
         }
