@@ -5,20 +5,19 @@
 option output '' 'directory to write to (default: the source tree)'
 
 # FIGURE OF `yardstick` | METRIC, IF IT HAS SEVERAL | WHICH IS BETTER | UNIT | LABEL
-readonly chart_rows='put, 256 clients|requests/s|higher|/s|Put throughput, 256 clients
-put, 256 clients|CPU µs|lower| µs|CPU time per put, 256 clients
-linearizable get, 256 clients|CPU µs|lower| µs|CPU time per linearizable get
-serializable get, 256 clients|CPU µs|lower| µs|CPU time per serializable get
-Kubernetes update, 64 clients|CPU µs|lower| µs|CPU time per Kubernetes update
-put of 100 KiB, 16 clients|CPU µs|lower| µs|CPU time per put of 100 KiB
-put, 1 client|p50 ms|lower| ms|Put latency (p50), one client
+readonly chart_rows='Kubernetes updates, seconds 90 to 120|p99 ms|lower| ms|Mutual TLS, 300 updates/s: p99 latency
+Kubernetes updates, seconds 90 to 120|CPU µs|lower| µs|Mutual TLS, 300 updates/s: CPU time
+Kubernetes updates, seconds 0 to 20|p99 ms|lower| ms|The same, first 20 s of a cluster: p99
+p99 during a rolling restart, ms||lower| ms|Rolling restart: p99 latency
+500 clients connect to a new member, s||lower| s|500 clients connect to a new member
+500 clients connect to a warm member, s||lower| s|500 clients connect to a warm member
+a killed member with 2 million keys serves again, s||lower| s|Restart with 2 million keys
 write gap after killing the leader, s||lower| s|Write gap after killing the leader
-time until that member serves again, s||lower| s|Time until that member serves again
-new cluster, puts/s in seconds 0 to 4||higher|/s|New cluster: puts in seconds 0 to 4
-new cluster, puts/s in seconds 4 to 8||higher|/s|New cluster: puts in seconds 4 to 8
-new cluster, puts/s in seconds 8 to 12||higher|/s|New cluster: puts in seconds 8 to 12
+put, 256 clients|requests/s|higher|/s|Plaintext, saturated: put throughput
+Kubernetes update, 64 clients|CPU µs|lower| µs|Plaintext, saturated: CPU per update
+put of 100 KiB, 16 clients|CPU µs|lower| µs|Plaintext, saturated: CPU per 100 KiB put
 private memory when idle, MiB||lower| MiB|Private memory per member, idle
-private memory after small puts, MiB||lower| MiB|Private memory after small puts'
+private memory with 2 million keys, MiB||lower| MiB|Private memory with 2 million keys'
 
 # render PATH ARGUMENT...: runs awk, and replaces the file only if that succeeds.
 render() {
