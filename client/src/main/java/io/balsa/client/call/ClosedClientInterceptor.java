@@ -26,7 +26,7 @@ final class ClosedClientInterceptor implements ClientInterceptor {
     public <Q, A> ClientCall<Q, A> interceptCall(
             MethodDescriptor<Q, A> method, CallOptions options, Channel member) {
         return new SimpleForwardingClientCall<Q, A>(member.newCall(method, options)) {
-            /// A closed connection fails the call without the event loop.
+            // A closed connection fails the call without the event loop.
             @Override
             public void start(Listener<A> listener, Metadata headers) {
                 run(() -> super.start(listener, headers));
