@@ -298,6 +298,7 @@ public final class Raft {
 
     private void onPersisted(long sequence) {
         state.durability().onPersisted(sequence);
+        snapshots.purgeWhatIsDurable();
         switch (state.roleState()) {
             case LeaderState leaderState -> leaderState.onPersisted();
             case CandidateState unused -> election.onPersisted();

@@ -10,6 +10,7 @@ final class Snapshots {
     private final CoreState state;
     private final FollowerReplication followerReplication;
     private EntryId saved;
+    private long purgeThrough;
 
     Snapshots(
             CoreState state,
@@ -66,9 +67,14 @@ final class Snapshots {
         purge(Math.min(through, saved.index()));
     }
 
-    /// A snapshot may be ahead of this member's disk. The next one purges what remains.
     private void purge(long through) {
-        var index = Math.min(through, state.durability().index());
+        purgeThrough = Math.max(purgeThrough, through);
+        purgeWhatIsDurable();
+    }
+
+    /// A snapshot may be ahead of this member's disk. The rest is purged once it is written.
+    void purgeWhatIsDurable() {
+        var index = Math.min(purgeThrough, state.durability().index());
         if (index > state.log().base().index()) {
             state.purge(index);
         }

@@ -139,6 +139,21 @@ class PurgeTest {
     }
 
     @Test
+    void purgesWhatIsAheadOfTheDiskOnceItIsWritten() {
+        var member = memberThatKeeps(new Retention(100, 1_000));
+        member.holdDisk();
+        member.receive(TWO, new AppendEntries(2, slice(new EntryId(2, 10), 2, 2), 12, 2));
+        member.step(new Event.SnapshotSaved(snapshot(12)));
+
+        member.step(new Event.PurgeRequested(12));
+        member.step(new Event.PurgeRequested(4));
+        assertThat(purged(member)).containsExactly(10L);
+
+        member.finishWrites();
+        assertThat(purged(member)).containsExactly(10L, 12L);
+    }
+
+    @Test
     void appendsToAPurgedLog() {
         var member = memberThatKeeps(new Retention(0, 0));
         member.step(new Event.SnapshotSaved(snapshot(10)));

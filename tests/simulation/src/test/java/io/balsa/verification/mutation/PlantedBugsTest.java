@@ -64,7 +64,7 @@ class PlantedBugsTest {
         PlantedBug.inCore(
                 "a snapshot purges entries that are not written yet",
                 "Snapshots",
-                new Change("Math.min(through, state.durability().index())", "through")),
+                new Change("Math.min(purgeThrough, state.durability().index())", "purgeThrough")),
         PlantedBug.inNode(
                 "entries leave the memory before they are written",
                 "EntryCache",
