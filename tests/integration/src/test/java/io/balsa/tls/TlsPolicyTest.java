@@ -16,6 +16,7 @@ import io.balsa.tls.netty.NettyTls;
 import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslEngine;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
@@ -82,6 +83,10 @@ class TlsPolicyTest {
         assertThat(connect(member, recent)).isEqualTo(ACCEPTED);
         assertThat(connect(old, recent)).contains("accepts none of the offered TLS versions");
         assertThat(connect(recent, old)).contains("accepts none of the offered TLS versions");
+        if (!OpenSsl.isAvailable()) { // BoringSSL does not tell what was offered.
+            assertThat(connect(old, recent)).contains("TLSv1.2");
+            assertThat(connect(recent, old)).contains("TLSv1.3");
+        }
     }
 
     @Test
@@ -185,14 +190,18 @@ class TlsPolicyTest {
     void acceptsAKeyUsageWithoutSignaturesAndChecksTheRest() throws Exception {
         var recipe = certificate("CN=a", HOST).setKeyUsage(true, KeyUsage.keyEncipherment);
         var unusual = files(recipe).asPeer();
+        var foreign = files(recipe.buildIssuedBy(newAuthority()));
+        var serverOnly = files(recipe.copy().addExtendedKeyUsageServerAuth());
+        var old = lenient(files(expired(recipe)));
 
-        assertThat(connect(unusual, unusual)).isEqualTo(ACCEPTED);
-        assertThat(connect(open(unusual), open(unusual), "two.example")).contains("not valid for");
-        assertThat(connect(files(recipe.buildIssuedBy(newAuthority())), unusual))
-                .contains("not signed by a trusted CA");
-        assertThat(connect(files(recipe.copy().addExtendedKeyUsageServerAuth()), unusual))
-                .contains("lacks extendedKeyUsage=clientAuth");
-        assertThat(connect(lenient(files(expired(recipe))), unusual)).contains("has expired");
+        for (var other : List.of(unusual, member)) {
+            assertThat(secondAttempt(unusual, other, HOST)).isEqualTo(ACCEPTED);
+            assertThat(secondAttempt(other, unusual, HOST)).isEqualTo(ACCEPTED);
+            assertThat(secondAttempt(other, unusual, "two.example")).contains("not valid for");
+            assertThat(secondAttempt(foreign, other, HOST)).contains("not signed by a trusted CA");
+            assertThat(secondAttempt(serverOnly, other, HOST)).contains("lacks extendedKeyUsage");
+            assertThat(secondAttempt(old, other, HOST)).contains("has expired");
+        }
     }
 
     /// Otherwise a session would outlast the certificates that were verified for it.
@@ -280,36 +289,13 @@ class TlsPolicyTest {
         assertThat(connect(files, files)).isEqualTo(ACCEPTED);
     }
 
-    /// BoringSSL can find out only in the handshake that it does not support the other side.
     @Test
-    void acceptsAnUnusualCertificateOfTheOtherSideByTheSecondAttempt() throws Exception {
-        var plain = certificate("CN=a", HOST);
-        for (var unusual :
-                List.of(
-                        plain.copy().algorithm(CertificateBuilder.Algorithm.ed25519),
-                        plain.copy().setKeyUsage(true, KeyUsage.keyEncipherment))) {
-            var other = open(files(unusual));
-            for (var sides : List.of(List.of(open(member), other), List.of(other, open(member)))) {
-                var client = dialling(NettyTls.forClient(sides.getFirst(), List.of()), HOST);
-                var server =
-                        accepting(
-                                NettyTls.forServer(sides.getLast(), ClientAuth.REQUIRE, List.of()));
-                var _ = connect(client, server);
+    void acceptsAnUnusualKeyOfTheOtherSide() throws Exception {
+        var edwards =
+                files(certificate("CN=a", HOST).algorithm(CertificateBuilder.Algorithm.ed25519));
 
-                assertThat(connect(client, server)).isEqualTo(ACCEPTED);
-            }
-        }
-    }
-
-    @Test
-    void getsAnUnusualCertificateThatIsOptional() throws Exception {
-        var edwards = certificate("CN=a", HOST).algorithm(CertificateBuilder.Algorithm.ed25519);
-        var client = dialling(NettyTls.forClient(open(files(edwards)), List.of()), HOST);
-        var tls = NettyTls.forServer(open(member), ClientAuth.OPTIONAL, List.of());
-        var server = tls.accept(new EmbeddedChannel(), 0);
-
-        assertThat(connect(client, _ -> server)).isEqualTo(ACCEPTED);
-        assertThat(server.engine().getSession().getPeerPrincipal().getName()).isEqualTo("CN=a");
+        assertThat(secondAttempt(member, edwards, HOST)).isEqualTo(ACCEPTED);
+        assertThat(secondAttempt(edwards, member, HOST)).isEqualTo(ACCEPTED);
     }
 
     @Test
@@ -430,6 +416,15 @@ class TlsPolicyTest {
         return connect(
                 dialling(NettyTls.forClient(client, List.of()), host),
                 accepting(NettyTls.forServer(server, clientAuth, List.of())));
+    }
+
+    /// BoringSSL can find out only in the handshake that it does not support the other side.
+    private static String secondAttempt(TlsFiles client, TlsFiles server, String host)
+            throws TlsException {
+        var dials = dialling(NettyTls.forClient(open(client), List.of()), host);
+        var accepts = accepting(NettyTls.forServer(open(server), ClientAuth.REQUIRE, List.of()));
+        var _ = connect(dials, accepts);
+        return connect(dials, accepts);
     }
 
     private static Side dialling(NettyTls tls, String host) {

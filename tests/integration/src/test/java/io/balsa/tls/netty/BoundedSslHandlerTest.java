@@ -16,6 +16,7 @@ import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.LazyX509Certificate;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 
@@ -30,8 +31,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /// Clients whose handshakes the JDK would keep much memory for.
 class BoundedSslHandlerTest {
@@ -166,8 +169,28 @@ class BoundedSslHandlerTest {
         }
 
         // The JDK responds to each update, and BoringSSL to all together with its next data.
-        var unsent = server.unsafe().outboundBuffer();
-        assertThat(isOpen(server) ? unsent.totalPendingWriteBytes() : 0).isLessThan(1 << 10);
+        assertThat(isOpen(server)).isEqualTo(OpenSsl.isAvailable());
+        if (OpenSsl.isAvailable()) {
+            var unsent = server.unsafe().outboundBuffer();
+            assertThat(unsent.totalPendingWriteBytes()).isLessThan(1 << 10);
+        }
+    }
+
+    /// BoringSSL keeps the bytes of a certificate as they came. The JDK drops the padding.
+    @Test
+    void noCaVouchesForBytesAfterACertificate() throws Exception {
+        var intermediate =
+                new CertificateBuilder()
+                        .subject("CN=intermediate")
+                        .setIsCertificateAuthority(true)
+                        .buildIssuedBy(authority);
+        own = new CertificateBuilder().subject("CN=b").buildIssuedBy(intermediate);
+        var padded = Arrays.copyOf(intermediate.getCertificate().getEncoded(), 12_000);
+        assertThat(memory.add(BYTES)).isTrue();
+
+        var server = connect(dial("TLSv1.3", List.of(new LazyX509Certificate(padded))));
+
+        assertThat(isOpen(server)).isNotEqualTo(OpenSsl.isAvailable());
     }
 
     private static void updateKeys(EmbeddedChannel client) throws Exception {
@@ -237,8 +260,12 @@ class BoundedSslHandlerTest {
     }
 
     private EmbeddedChannel dial(String version, X509Bundle... appended) throws Exception {
+        return dial(version, Stream.of(appended).map(X509Bundle::getCertificate).toList());
+    }
+
+    private EmbeddedChannel dial(String version, List<X509Certificate> appended) throws Exception {
         var chain = new ArrayList<>(List.of(own.getCertificate()));
-        List.of(appended).forEach(each -> chain.add(each.getCertificate()));
+        chain.addAll(appended);
         var context =
                 SslContextBuilder.forClient()
                         .sslProvider(SslProvider.JDK)
