@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 
 class HealthRoutesTest {
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
@@ -38,6 +39,20 @@ class HealthRoutesTest {
         assertThat(http.json(server, "/ready").at("/details/last_error").asText()).isNotBlank();
         assertThat(http.get(server, "/ready?status")).startsWith("503 {\"ready\":false");
         assertThat(http.json(server, "/status").get("role").asText()).isEqualTo("Standalone");
+    }
+
+    @Test
+    void isAliveButNotReadyWhileItWarmsUp() {
+        var server = members.alone();
+        var warmUp = new CompletableFuture<Boolean>();
+        server.running().member().readiness().awaitWarmUp(warmUp);
+
+        assertThat(http.get(server, "/livez")).startsWith("200 ");
+        assertThat(http.get(server, "/readyz")).startsWith("503 ");
+        assertThat(http.get(server, "/ready?status")).startsWith("503 ").contains("warming up");
+
+        warmUp.complete(true);
+        members.await(() -> isReady(server));
     }
 
     @Test
