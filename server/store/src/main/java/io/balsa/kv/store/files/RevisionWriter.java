@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -22,6 +24,9 @@ import java.util.TreeMap;
 /// reading the buffer never wait for the disk.
 final class RevisionWriter {
     static final int CHUNK_BYTES = 64 << 10;
+
+    /// Twice what usually waits for one write.
+    private static final int SPARE_BYTES_MAX = 2 << 20;
 
     private final Disk disk;
     private final FileName revisions;
@@ -36,6 +41,11 @@ final class RevisionWriter {
 
     /// Whole records, by the position of each chunk in the file. Only the last one grows.
     private final NavigableMap<Long, ByteBuffer> buffer = new TreeMap<>();
+
+    /// Written chunks. Reusing them is cheaper than having new ones zeroed and collected.
+    private final Deque<ByteBuffer> spares = new ArrayDeque<>();
+
+    private int spareBytes;
 
     /// The bytes before this position are in the file, the others in the buffer.
     private volatile long flushed;
@@ -104,16 +114,27 @@ final class RevisionWriter {
         table.addGap(gap, chunk.position() - start);
     }
 
-    /// The last chunk, with room for this many bytes. A small file has small chunks.
+    /// The last chunk, with room for this many bytes.
     private ByteBuffer reserve(int bytes) throws IOException {
         checkUsable();
         var last = buffer.lastEntry();
         if (last != null && last.getValue().remaining() >= bytes) {
             return last.getValue();
         }
-        var chunk = ByteBuffer.allocate(Math.max(bytes, (int) Math.min(table.end(), CHUNK_BYTES)));
+        var chunk = emptyChunk(bytes);
         buffer.put(table.end(), chunk);
         return chunk;
+    }
+
+    /// A small file has small chunks.
+    private ByteBuffer emptyChunk(int bytesMin) {
+        for (var spare = spares.poll(); spare != null; spare = spares.poll()) {
+            spareBytes -= spare.capacity();
+            if (spare.capacity() >= bytesMin) {
+                return spare.clear();
+            }
+        }
+        return ByteBuffer.allocate(Math.max(bytesMin, (int) Math.min(table.end(), CHUNK_BYTES)));
     }
 
     private void checkUsable() throws IOException {
@@ -163,10 +184,18 @@ final class RevisionWriter {
 
     private synchronized void onFlushed(int bytes) {
         flushed += bytes;
-        buffer.headMap(requireNonNull(buffer.floorKey(flushed))).clear();
-        if (flushed == table.end() && buffer.lastEntry().getValue().capacity() > CHUNK_BYTES) {
-            buffer.clear();
+        var written =
+                flushed == table.end()
+                        ? buffer
+                        : buffer.headMap(requireNonNull(buffer.floorKey(flushed)));
+        for (var chunk : written.values()) {
+            if (chunk.capacity() >= CHUNK_BYTES
+                    && spareBytes + chunk.capacity() <= SPARE_BYTES_MAX) {
+                spares.push(chunk);
+                spareBytes += chunk.capacity();
+            }
         }
+        written.clear();
     }
 
     /// Fills `target` from `position` on, as far as the file goes.
