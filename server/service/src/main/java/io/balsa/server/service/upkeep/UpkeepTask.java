@@ -33,9 +33,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// Runs the background work on the revision files, in short steps on one lane.
 ///
-/// It polls, so that writes need not wake it: often while there are writes or dead bytes, and once
-/// a second otherwise. All amounts are fractions of the file size, so a simulation with tiny files
-/// takes the same paths as production.
+/// It runs after every mebibyte of writes, often while there are dead bytes, and once a second
+/// otherwise. All amounts are fractions of the file size, so a simulation with tiny files takes the
+/// same paths as production.
 ///
 /// A step that fails loses nothing and is retried. Only a bug ends the task, and then the member
 /// must stop, because its disk would fill up.
@@ -67,7 +67,6 @@ public final class UpkeepTask implements AutoCloseable {
 
     // Confined to the lane.
     private int idleRuns;
-    private long lastBytes;
     private long syncAt;
 
     /// How far the scrub and the repairs have come.
@@ -123,12 +122,10 @@ public final class UpkeepTask implements AutoCloseable {
             var isBusy = adjustReserve(statistics);
             trimming.advance(statistics);
             sync(statistics, now);
-            isBusy |= statistics.bytes() != lastBytes;
             isBusy |= repair.advance(statistics, now);
             isBusy |= cleaning.advance(statistics, now);
             scrubbing.advance(statistics, now);
             lostKeys.advance(now);
-            lastBytes = statistics.bytes();
             idleRuns = isBusy ? 0 : idleRuns + 1;
             lane.wakeAt(clock.nanoTime() + PAUSE.nanos(idleRuns));
         } catch (RuntimeException | Error bug) {

@@ -61,8 +61,8 @@ public final class RevisionFiles implements ValueSource, Closeable {
     /// follow, since the Raft log is on the same disk.
     private static final long FULL_DISK_BUFFER_BYTES_MAX = 64 << 20;
 
-    /// [#writeBehind] asks for a write after this many bytes.
-    private static final long WRITE_BYTES = 1 << 20;
+    /// [#writeBehind] asks for a write after every mebibyte, by default.
+    private static final int WRITES_PER_FILE = 64;
 
     final Disk disk;
     final long fileBytes;
@@ -160,12 +160,12 @@ public final class RevisionFiles implements ValueSource, Closeable {
                         "an fsync has failed: " + syncFailure.getMessage(), syncFailure);
             }
             var bytes = buffer(changes, endsRevision);
-            appendedBytes.addAndGet(bytes);
-            var buffered = bufferedBytes();
-            if (buffered >= bufferedBytesMax) {
-                writeUnlessFull();
-            } else if (buffered >= WRITE_BYTES && buffered - bytes < WRITE_BYTES) {
+            var total = appendedBytes.addAndGet(bytes);
+            if (total % Math.ceilDiv(fileBytes, WRITES_PER_FILE) < bytes) {
                 requestWrite.run();
+            }
+            if (bufferedBytes() >= bufferedBytesMax) {
+                writeUnlessFull();
             }
         } catch (IOException failure) {
             throw new UncheckedIOException(
