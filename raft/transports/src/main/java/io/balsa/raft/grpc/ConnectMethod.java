@@ -1,16 +1,14 @@
 package io.balsa.raft.grpc;
 
 import io.balsa.raft.transport.protocol.OutboundFrame;
-import io.grpc.Drainable;
-import io.grpc.KnownLength;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.MethodDescriptor.MethodType;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 
 /// The single method of the gRPC service, for client and server.
@@ -40,41 +38,12 @@ final class ConnectMethod {
     private static final class Writing implements Marshaller<OutboundFrame> {
         @Override
         public InputStream stream(OutboundFrame frame) {
-            return new DrainedFrame(frame);
+            return new ByteArrayInputStream(frame.toByteArray());
         }
 
         @Override
         public OutboundFrame parse(InputStream bytes) {
             throw new UnsupportedOperationException("frames are parsed from bytes");
-        }
-    }
-
-    /// A frame in the form that gRPC needs.
-    private static final class DrainedFrame extends InputStream implements Drainable, KnownLength {
-        private final OutboundFrame frame;
-
-        DrainedFrame(OutboundFrame frame) {
-            this.frame = frame;
-        }
-
-        @Override
-        public int available() {
-            return Math.toIntExact(frame.bytes());
-        }
-
-        @Override
-        public int drainTo(OutputStream out) throws IOException {
-            return frame.drainTo(out);
-        }
-
-        @Override
-        public int read() {
-            throw new UnsupportedOperationException("a frame is drained, not read");
-        }
-
-        @Override
-        public int read(byte[] bytes, int offset, int length) {
-            throw new UnsupportedOperationException("a frame is drained, not read");
         }
     }
 

@@ -8,7 +8,6 @@ import io.balsa.raft.transport.v1.Wire.Frame;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.List;
@@ -38,13 +37,7 @@ final class RawHttpConnection implements AutoCloseable {
 
     /// A frame with its checksum, as it is sent.
     static byte[] bytes(Frame frame) {
-        try {
-            var out = new ByteArrayOutputStream();
-            new OutboundFrame(frame, List.of()).drainTo(out);
-            return out.toByteArray();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new OutboundFrame(frame, List.of()).toByteArray();
     }
 
     void send(Frame frame) throws IOException {

@@ -20,7 +20,6 @@ import io.grpc.netty.NettyChannelBuilder;
 import org.jspecify.annotations.Nullable;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -69,13 +68,7 @@ final class RawGrpcCall extends ClientCall.Listener<byte[]> implements AutoClose
     }
 
     static byte[] bytes(Frame frame) {
-        try {
-            var out = new ByteArrayOutputStream();
-            new OutboundFrame(frame, List.of()).drainTo(out);
-            return out.toByteArray();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new OutboundFrame(frame, List.of()).toByteArray();
     }
 
     /// The status with which the call ended. Waits for it.

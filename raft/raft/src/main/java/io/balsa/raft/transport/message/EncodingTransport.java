@@ -9,14 +9,12 @@ import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
 import io.balsa.raft.spi.Transport;
 import io.balsa.raft.transport.protocol.MalformedFrame;
-import io.balsa.raft.transport.protocol.ScratchBuffer;
 import io.balsa.raft.transport.protocol.TrafficKind;
 import io.balsa.raft.transport.v1.Wire;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +44,6 @@ public final class EncodingTransport implements PeerTransport {
     private final Queue<Callbacks.Action> calls = new ConcurrentLinkedQueue<>();
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicBoolean isClosed = new AtomicBoolean();
-    private final ScratchBuffer scratch = ScratchBuffer.usual();
 
     // Only the first of several failures in a row is logged.
     private boolean isFailing;
@@ -124,11 +121,9 @@ public final class EncodingTransport implements PeerTransport {
     private void encodeAndSend(MemberId to, OutboundMessage outbound) throws IOException {
         queuedBytes.addAndGet(-outbound.bytes());
         var head = Wire.Frame.newBuilder().setHello(Wire.Hello.newBuilder().setCluster(cluster));
-        var frame = MessageEncoder.frameOf(head, List.of(outbound), scratch);
-        var bytes = new ByteArrayOutputStream(Math.toIntExact(frame.bytes()));
-        frame.drainTo(bytes);
+        var frame = MessageEncoder.frameOf(head, List.of(outbound));
         var traffic = Transport.Traffic.valueOf(TrafficKind.of(outbound.message()).name());
-        transport.send(to, traffic, bytes.toByteArray());
+        transport.send(to, traffic, frame.toByteArray());
     }
 
     @Override

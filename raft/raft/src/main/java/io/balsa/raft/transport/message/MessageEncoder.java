@@ -14,7 +14,6 @@ import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerMessage.SnapshotAck;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.transport.protocol.OutboundFrame;
-import io.balsa.raft.transport.protocol.ScratchBuffer;
 import io.balsa.raft.transport.v1.Wire;
 import io.balsa.raft.transport.v1.Wire.Envelope;
 
@@ -34,12 +33,10 @@ public final class MessageEncoder {
     /// Encodes messages as one frame.
     ///
     /// @param head the beginning of the frame
-    /// @param scratch the buffer to encode it in
-    public static OutboundFrame frameOf(
-            Wire.Frame.Builder head, List<OutboundMessage> messages, ScratchBuffer scratch) {
+    public static OutboundFrame frameOf(Wire.Frame.Builder head, List<OutboundMessage> messages) {
         var encoder = new MessageEncoder(head);
         messages.forEach(encoder::add);
-        return new OutboundFrame(encoder.frame.build(), encoder.payloads, scratch);
+        return new OutboundFrame(encoder.frame.build(), encoder.payloads);
     }
 
     private void add(OutboundMessage outgoing) {

@@ -20,9 +20,12 @@ public final class FrameChecksum {
 
     private FrameChecksum() {}
 
-    /// Writes the field at `position` of `frame`, whose order must be little endian.
-    static void put(int checksum, ByteBuffer frame, int position) {
-        frame.put(position, TAG).putInt(position + 1, checksum);
+    /// Writes the field into the last of the remaining bytes of `frame`.
+    static void seal(ByteBuffer frame) {
+        var end = frame.limit();
+        var checksum = new CRC32C();
+        checksum.update(frame.limit(end - FIELD_BYTES));
+        frame.limit(end).order(ByteOrder.LITTLE_ENDIAN).put(TAG).putInt((int) checksum.getValue());
     }
 
     /// Checks that `frame` ends with the right checksum.

@@ -1,75 +1,88 @@
 package io.balsa.raft.transport.protocol;
 
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.WireFormat;
+
 import io.balsa.raft.transport.v1.Wire;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufOutputStream;
-
-import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
 /// A frame with its payloads, which are copied only once: from the log's buffers into the socket's.
+/// Any thread may write it, any number of times.
 ///
 /// A protobuf message may be written in parts: here first the frame without payloads, then the
 /// payloads and the checksum.
 public final class OutboundFrame {
+    private static final int PAYLOADS = Wire.Frame.PAYLOADS_FIELD_NUMBER;
+
     private final Wire.Frame head;
     private final List<ByteBuffer> payloads;
-    private final int payloadBytes;
-    private final long bytes;
-    private final @Nullable ScratchBuffer scratch;
+    private final long payloadBytes;
 
-    /// A frame that any thread may write.
-    ///
     /// @param head the frame without payloads and checksum
     public OutboundFrame(Wire.Frame head, List<ByteBuffer> payloads) {
-        this(head, payloads, null);
-    }
-
-    /// A frame that is encoded in `scratch`. Only its thread may write it.
-    public OutboundFrame(
-            Wire.Frame head, List<ByteBuffer> payloads, @Nullable ScratchBuffer scratch) {
         this.head = head;
         this.payloads = payloads;
-        this.scratch = scratch;
         var sum = 0L;
         for (var payload : payloads) {
             sum += payload.remaining();
         }
-        this.payloadBytes = (int) Math.min(sum, Integer.MAX_VALUE);
-        this.bytes =
-                head.getSerializedSize()
-                        + ScratchBuffer.lengthBytes(payloadBytes)
-                        + sum
-                        + FrameChecksum.FIELD_BYTES;
+        this.payloadBytes = sum;
     }
 
     /// The size on the wire.
     public long bytes() {
+        return prefixBytes() + payloadBytes + FrameChecksum.FIELD_BYTES;
+    }
+
+    /// Appends the frame to `out`.
+    public void writeTo(ByteBuf out) {
+        var size = Math.toIntExact(bytes());
+        var start = out.ensureWritable(size).writerIndex();
+        fill(out.writerIndex(start + size).nioBuffer(start, size));
+    }
+
+    /// The frame as it is on the wire.
+    public byte[] toByteArray() {
+        var bytes = new byte[Math.toIntExact(bytes())];
+        fill(ByteBuffer.wrap(bytes));
         return bytes;
     }
 
-    /// Writes the frame to `out`. May be called more than once.
-    public void writeTo(ByteBuf out) {
-        try (var stream = new ByteBufOutputStream(out)) {
-            drainTo(stream);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e); // Cannot happen with an in-memory stream.
+    private void fill(ByteBuffer target) {
+        var start = target.position();
+        var end = target.put(prefix()).position();
+        for (var payload : payloads) {
+            target.put(end, payload, payload.position(), payload.remaining());
+            end += payload.remaining();
+        }
+        FrameChecksum.seal(target.position(start));
+    }
+
+    /// The head, and the tag and the length of the payloads.
+    private byte[] prefix() {
+        var prefix = new byte[prefixBytes()];
+        try {
+            var out = CodedOutputStream.newInstance(prefix);
+            head.writeTo(out);
+            if (payloadBytes > 0) {
+                out.writeTag(PAYLOADS, WireFormat.WIRETYPE_LENGTH_DELIMITED);
+                out.writeUInt64NoTag(payloadBytes);
+            }
+            return prefix;
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
         }
     }
 
-    /// Writes the frame and returns its size. May be called more than once.
-    public int drainTo(OutputStream out) throws IOException {
-        var buffer = scratch == null ? ScratchBuffer.forOne(bytes) : scratch;
-        buffer.begin(head, payloadBytes, out);
-        for (var payload : payloads) {
-            buffer.put(payload, out);
-        }
-        buffer.end(out);
-        return Math.toIntExact(bytes);
+    private int prefixBytes() {
+        return head.getSerializedSize()
+                + (payloadBytes > 0
+                        ? CodedOutputStream.computeUInt64Size(PAYLOADS, payloadBytes)
+                        : 0);
     }
 }

@@ -4,7 +4,6 @@ import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.PeerListener;
 import io.balsa.raft.transport.TransportOptions.TransportLimits;
 import io.balsa.raft.transport.TransportOptions.TransportTiming;
-import io.balsa.raft.transport.protocol.ScratchBuffer;
 import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.raft.transport.protocol.TransportProtocol;
 import io.balsa.raft.transport.socket.AddressBook.PossibleAddresses;
@@ -16,15 +15,11 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 
 /// Shared by all connections to other members.
-///
-/// @param scratch the event loop's buffer; frames that are written before a stream is ready may be
-///   encoded on another thread and must not use it
 record ConnectionContext(
         Handshake handshake,
         TransportProtocol protocol,
         SocketSettings sockets,
         Counters counters,
-        ScratchBuffer scratch,
         FlushScheduler flushScheduler,
         Function<PeerAddress, List<PeerListener>> listenersAt,
         PlaintextPeers plaintext) {

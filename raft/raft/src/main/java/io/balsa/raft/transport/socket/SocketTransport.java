@@ -16,7 +16,6 @@ import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.raft.transport.TransportOptions;
 import io.balsa.raft.transport.TransportStatistics;
 import io.balsa.raft.transport.message.OutboundMessage;
-import io.balsa.raft.transport.protocol.ScratchBuffer;
 import io.balsa.raft.transport.protocol.SocketFamily;
 import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.raft.transport.protocol.SocketSettings.PeerTls;
@@ -84,7 +83,6 @@ public final class SocketTransport implements PeerTransport {
                         protocol,
                         settingsOf(listeners.getFirst(), sockets),
                         counters,
-                        ScratchBuffer.usual(),
                         new FlushScheduler(eventLoop.loop()),
                         options.listenersAt(),
                         new PlaintextPeers());

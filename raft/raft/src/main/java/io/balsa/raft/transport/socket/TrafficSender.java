@@ -205,7 +205,7 @@ final class TrafficSender implements OutboundConnection.Owner {
     }
 
     private void write(OutboundConnection connection, List<OutboundMessage> messages) {
-        var frame = MessageEncoder.frameOf(connection.head(), messages, context.scratch());
+        var frame = MessageEncoder.frameOf(connection.head(), messages);
         if (frame.bytes() > context.limits().frameBytesMax()) {
             counters.messagesDropped.add(messages.size());
             reachability.onOversize(frame.bytes(), context.limits().frameBytesMax());

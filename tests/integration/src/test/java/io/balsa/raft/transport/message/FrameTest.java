@@ -7,22 +7,20 @@ import io.balsa.raft.model.GroupId;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.transport.protocol.OutboundFrame;
-import io.balsa.raft.transport.protocol.ScratchBuffer;
 import io.balsa.raft.transport.v1.Wire.Frame;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.ReadOnlyBufferException;
 import java.util.List;
 
 class FrameTest {
     private static final GroupId GROUP = new GroupId(-5);
-
-    private static final ScratchBuffer SCRATCH = ScratchBuffer.usual();
 
     static List<PeerMessage> messages() {
         return ExampleMessages.all();
@@ -50,68 +48,17 @@ class FrameTest {
         }
     }
 
-    /// Frame heads, payloads and checksums that end before, at and after the end of the scratch
-    /// buffer.
     @Test
-    void writesTheSameBytesHoweverSmallItsScratch() throws Exception {
-        var all = ExampleMessages.all();
-        var expected = bytes(all);
-        for (int size = 0; size <= expected.length; size++) {
-            assertThat(bytes(frame(all, new ScratchBuffer(size)))).isEqualTo(expected);
-        }
-    }
+    void appendsTheSameBytesToEveryKindOfBuffer() {
+        var frame = frame(ExampleMessages.all());
+        var pool = ByteBufAllocator.DEFAULT;
 
-    @Test
-    void writesEachFrameAsIfItWereTheFirstInItsScratch() throws Exception {
-        var scratch = new ScratchBuffer(1_000);
-        for (int size : List.of(3_000, 1, 970, 971, 980, 0, 100)) {
-            var messages = List.<PeerMessage>of(ExampleMessages.entries(1, size));
-            var fresh = bytes(frame(messages, ScratchBuffer.usual()));
-            assertThat(bytes(frame(messages, scratch))).isEqualTo(fresh);
-        }
-    }
+        for (var out : List.of(Unpooled.buffer(1), pool.heapBuffer(1), pool.directBuffer(1))) {
+            frame.writeTo(out.writeInt(7));
 
-    @Test
-    void writesFramesOfTwoConnectionsInTurns() throws Exception {
-        var scratch = new ScratchBuffer(1_000);
-        var one = frame(List.of(ExampleMessages.entries(2, 300)), scratch);
-        var other = frame(List.of(ExampleMessages.entries(5, 400)), scratch);
-        var bytesOfOne = bytes(one);
-        var bytesOfOther = bytes(other);
-
-        assertThat(bytes(one)).isEqualTo(bytesOfOne);
-        assertThat(bytes(other)).isEqualTo(bytesOfOther).isNotEqualTo(bytesOfOne);
-    }
-
-    @Test
-    void writesTheNextFrameAfterOneThatFailedHalfWay() throws Exception {
-        var scratch = new ScratchBuffer(1_000);
-        var message = ExampleMessages.entries(3, 700);
-        var expected = bytes(frame(List.of(message), ScratchBuffer.usual()));
-        for (int capacity = 0; capacity < expected.length; capacity += 1_000) {
-            var broken = new BrokenStream(capacity);
-
-            assertThatThrownBy(() -> frame(List.of(message), scratch).drainTo(broken))
-                    .hasMessage("no space");
-
-            assertThat(bytes(frame(List.of(message), scratch))).isEqualTo(expected);
-        }
-    }
-
-    /// Fails after this many bytes.
-    private static final class BrokenStream extends ByteArrayOutputStream {
-        private final int capacity;
-
-        BrokenStream(int capacity) {
-            this.capacity = capacity;
-        }
-
-        @Override
-        public synchronized void write(byte[] bytes, int offset, int length) {
-            if (count + length > capacity) {
-                throw new IllegalStateException("no space");
-            }
-            super.write(bytes, offset, length);
+            assertThat(out.readInt()).isEqualTo(7);
+            assertThat(ByteBufUtil.getBytes(out)).isEqualTo(frame.toByteArray());
+            out.release();
         }
     }
 
@@ -122,13 +69,6 @@ class FrameTest {
         var frame = Frame.parseFrom(bytes);
 
         assertThat(frame.toByteArray()).isEqualTo(bytes);
-    }
-
-    @Test
-    void knowsItsSizeBeforeItIsWritten() throws Exception {
-        var frame = frame(ExampleMessages.all(), SCRATCH);
-
-        assertThat(frame.bytes()).isEqualTo(bytes(ExampleMessages.all()).length);
     }
 
     @Test
@@ -160,20 +100,13 @@ class FrameTest {
         return MessageDecoder.messages(Frames.parse(bytes(messages)));
     }
 
-    private static OutboundFrame frame(List<PeerMessage> messages, ScratchBuffer scratch) {
+    private static OutboundFrame frame(List<PeerMessage> messages) {
         return MessageEncoder.frameOf(
                 Frame.newBuilder(),
-                messages.stream().map(message -> OutboundMessage.of(GROUP, message)).toList(),
-                scratch);
+                messages.stream().map(message -> OutboundMessage.of(GROUP, message)).toList());
     }
 
-    private static byte[] bytes(List<PeerMessage> messages) throws IOException {
-        return bytes(frame(messages, SCRATCH));
-    }
-
-    private static byte[] bytes(OutboundFrame frame) throws IOException {
-        var out = new ByteArrayOutputStream();
-        assertThat(frame.drainTo(out)).isEqualTo(out.size()).isEqualTo((int) frame.bytes());
-        return out.toByteArray();
+    private static byte[] bytes(List<PeerMessage> messages) {
+        return frame(messages).toByteArray();
     }
 }

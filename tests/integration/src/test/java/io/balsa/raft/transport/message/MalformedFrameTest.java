@@ -13,7 +13,6 @@ import io.balsa.raft.model.GroupId;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.transport.protocol.FrameChecksum;
 import io.balsa.raft.transport.protocol.MalformedFrame;
-import io.balsa.raft.transport.protocol.ScratchBuffer;
 import io.balsa.raft.transport.v1.Wire;
 import io.balsa.raft.transport.v1.Wire.AppendEntries;
 import io.balsa.raft.transport.v1.Wire.Envelope;
@@ -21,7 +20,6 @@ import io.balsa.raft.transport.v1.Wire.Frame;
 
 import org.junit.jupiter.api.Test;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -132,14 +130,12 @@ class MalformedFrameTest {
         assertThat(read).isPositive();
     }
 
-    private static byte[] intactFrame() throws IOException {
-        var out = new ByteArrayOutputStream();
+    private static byte[] intactFrame() {
         var messages =
                 ExampleMessages.all().stream()
                         .map(message -> OutboundMessage.of(GroupId.FIRST, message))
                         .toList();
-        MessageEncoder.frameOf(Frame.newBuilder(), messages, ScratchBuffer.usual()).drainTo(out);
-        return out.toByteArray();
+        return MessageEncoder.frameOf(Frame.newBuilder(), messages).toByteArray();
     }
 
     private static void rejects(AppendEntries.Builder entries, String why) {

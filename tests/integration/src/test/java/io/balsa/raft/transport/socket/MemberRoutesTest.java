@@ -9,7 +9,6 @@ import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.raft.transport.SharedSecret;
 import io.balsa.raft.transport.TransportOptions.TransportLimits;
 import io.balsa.raft.transport.TransportOptions.TransportTiming;
-import io.balsa.raft.transport.protocol.ScratchBuffer;
 import io.balsa.raft.transport.protocol.SocketFamily;
 import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.raft.transport.protocol.SocketSettings.PeerTls;
@@ -84,7 +83,6 @@ class MemberRoutesTest {
                                 TransportTiming.DEFAULT,
                                 tls),
                         counters,
-                        ScratchBuffer.usual(),
                         new FlushScheduler(eventLoop.loop()),
                         address -> List.of(),
                         new PlaintextPeers());

@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.balsa.raft.transport.protocol.OutboundFrame;
 import io.balsa.raft.transport.v1.Wire.Frame;
 
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -47,12 +46,11 @@ final class RawTcpConnection implements AutoCloseable {
     }
 
     /// A frame with its length and checksum, as it is sent.
-    static byte[] record(Frame frame) throws IOException {
-        var bytes = new ByteArrayOutputStream();
-        new OutboundFrame(frame, List.of()).drainTo(bytes);
-        return ByteBuffer.allocate(Integer.BYTES + bytes.size())
-                .putInt(bytes.size())
-                .put(bytes.toByteArray())
+    static byte[] record(Frame frame) {
+        var bytes = new OutboundFrame(frame, List.of()).toByteArray();
+        return ByteBuffer.allocate(Integer.BYTES + bytes.length)
+                .putInt(bytes.length)
+                .put(bytes)
                 .array();
     }
 
