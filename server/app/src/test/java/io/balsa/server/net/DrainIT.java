@@ -27,6 +27,7 @@ import java.net.ConnectException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 
 @Timeout(120)
 class DrainIT {
@@ -60,7 +61,12 @@ class DrainIT {
             busy.getOutputStream().write(GET);
             requested.join();
 
-            var closing = CompletableFuture.runAsync(port::close);
+            var closing = new FutureTask<>(port::close, true);
+            var closer = Thread.ofPlatform().start(closing);
+            // It waits for the drain timeout once it has told every connection.
+            while (closer.isAlive() && closer.getState() != Thread.State.TIMED_WAITING) {
+                Thread.onSpinWait();
+            }
             assertThat(isClosed(idle)).isTrue();
             assertThatThrownBy(() ->
                             new Socket(
