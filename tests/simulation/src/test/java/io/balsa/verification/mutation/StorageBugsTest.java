@@ -59,7 +59,7 @@ class StorageBugsTest {
                 inStore(
                         "applying writes to the disk",
                         "files/RevisionFiles",
-                        new Change("buffered >= bufferedBytesMax", "true")),
+                        new Change("bufferedBytes() >= bufferedBytesMax", "true")),
                 SlowDisksAreInvisible.class);
     }
 
