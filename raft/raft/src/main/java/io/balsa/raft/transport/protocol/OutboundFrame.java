@@ -11,8 +11,8 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/// A frame with its payloads, which are copied only once: from the log's buffers into the socket's.
-/// Any thread may write it, any number of times.
+/// A frame with its payloads, which are not copied before it is written. Any thread may write it,
+/// any number of times.
 ///
 /// A protobuf message may be written in parts: here first the frame without payloads, then the
 /// payloads and the checksum.
@@ -39,7 +39,7 @@ public final class OutboundFrame {
         return prefixBytes() + payloadBytes + FrameChecksum.FIELD_BYTES;
     }
 
-    /// Appends the frame to `out`.
+    /// Appends the frame to `out`, which must not be a composite buffer.
     public void writeTo(ByteBuf out) {
         var size = Math.toIntExact(bytes());
         var start = out.ensureWritable(size).writerIndex();
