@@ -194,12 +194,18 @@ class TlsPolicyTest {
         var serverOnly = files(recipe.copy().addExtendedKeyUsageServerAuth());
         var old = lenient(files(expired(recipe)));
 
+        assertThat(connect(unusual, unusual)).isEqualTo(ACCEPTED);
+        assertThat(connect(open(unusual), open(unusual), "two.example")).contains("not valid for");
+        assertThat(connect(foreign, unusual)).contains("not signed by a trusted CA");
+        assertThat(connect(serverOnly, unusual)).contains("lacks extendedKeyUsage=clientAuth");
+        assertThat(connect(old, unusual)).contains("has expired");
         for (var other : List.of(unusual, member)) {
             assertThat(secondAttempt(unusual, other, HOST)).isEqualTo(ACCEPTED);
             assertThat(secondAttempt(other, unusual, HOST)).isEqualTo(ACCEPTED);
             assertThat(secondAttempt(other, unusual, "two.example")).contains("not valid for");
             assertThat(secondAttempt(foreign, other, HOST)).contains("not signed by a trusted CA");
-            assertThat(secondAttempt(serverOnly, other, HOST)).contains("lacks extendedKeyUsage");
+            assertThat(secondAttempt(serverOnly, other, HOST))
+                    .contains("lacks extendedKeyUsage=clientAuth");
             assertThat(secondAttempt(old, other, HOST)).contains("has expired");
         }
     }
@@ -296,6 +302,17 @@ class TlsPolicyTest {
 
         assertThat(secondAttempt(member, edwards, HOST)).isEqualTo(ACCEPTED);
         assertThat(secondAttempt(edwards, member, HOST)).isEqualTo(ACCEPTED);
+    }
+
+    @Test
+    void getsAnUnusualCertificateThatIsOptional() throws Exception {
+        var edwards = certificate("CN=a", HOST).algorithm(CertificateBuilder.Algorithm.ed25519);
+        var client = dialling(NettyTls.forClient(open(files(edwards)), List.of()), HOST);
+        var tls = NettyTls.forServer(open(member), ClientAuth.OPTIONAL, List.of());
+        var server = tls.accept(new EmbeddedChannel(), 0);
+
+        assertThat(connect(client, _ -> server)).isEqualTo(ACCEPTED);
+        assertThat(server.engine().getSession().getPeerPrincipal().getName()).isEqualTo("CN=a");
     }
 
     @Test
