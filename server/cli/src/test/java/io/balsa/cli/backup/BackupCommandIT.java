@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Comparator.naturalOrder;
 
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 
@@ -28,9 +29,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -181,6 +184,30 @@ class BackupCommandIT {
         assertThat(fail("backup", "verify", "--from", timeline.toString()))
                 .contains("the changes after revision 1 are missing", "before it is revision 1,");
         run("backup", "verify", "--from", timeline.toString(), "--revision", "1");
+    }
+
+    /// If it counted as damage, a restore would offer an earlier state, and a leader replace it.
+    @Test
+    void refusesAnObjectOfANewerFormat() throws Exception {
+        var url = directory.resolve("backup").toString();
+        backUp(Map.of("backup.url", url)).close();
+        Path last;
+        try (var files = Files.walk(Path.of(url))) {
+            last =
+                    files.filter(file -> file.getParent().endsWith("changes"))
+                            .max(naturalOrder())
+                            .orElseThrow();
+        }
+        var bytes = Files.readAllBytes(last);
+        bytes["balsa".length()]++;
+        var checksum =
+                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes), 0, 8);
+        Files.write(Path.of(last.toString().replaceFirst("\\w+$", checksum)), bytes);
+        Files.delete(last);
+
+        assertThat(fail("backup", "verify", "--from", url))
+                .contains("has format version 2", "use a newer version of Balsa")
+                .doesNotContain("restorable point");
     }
 
     @Test

@@ -37,7 +37,8 @@ import java.util.stream.Stream;
 ///     object = "balsa" version:1 envelope tag:32
 ///
 /// The checksum in the name detects damage without any key. The tag authenticates the name and all
-/// before it; see [Keyring].
+/// before it; see [Keyring]. Only the envelope may change with the version, so that every release
+/// can tell a newer object from a damaged or a forged one.
 ///
 /// @param name of the directory; empty if the store is that directory
 public record Timeline(ObjectStore store, Keyring keys, String name) {
@@ -212,8 +213,12 @@ public record Timeline(ObjectStore store, Keyring keys, String name) {
                             : "is forged, or was written without a key: if the backup"
                                     + " had none then, omit the key file");
         }
-        if (!bytes.slice(0, start - 1).equals(MAGIC.buffer()) || bytes.get(start - 1) != VERSION) {
-            throw new DamagedObjectException(path, "needs a newer version of Balsa", null);
+        if (!bytes.slice(0, start - 1).equals(MAGIC.buffer())) {
+            throw new DamagedObjectException(path, "is malformed", null);
+        } else if (bytes.get(start - 1) != VERSION) {
+            throw new IOException(
+                    "%s has format version %d: use a newer version of Balsa"
+                            .formatted(path, bytes.get(start - 1)));
         }
         try {
             var envelope = Envelope.parseFrom(aliasing(bytes.slice(start, end - start)));
