@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.testkit.network.FreePorts;
@@ -35,6 +37,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32C;
 
 class ServerIT {
     @RegisterExtension final TestCluster members = new TestCluster();
@@ -142,8 +145,12 @@ class ServerIT {
     void rejectsADirectoryOfAnotherFormat() throws Exception {
         var directory = members.directory();
         members.start(TestCluster.settings(directory)).close();
-        var format = directory.resolve("FORMAT");
-        Files.writeString(format, Files.readString(format).replace("version = 1", "version = 9"));
+        var newer = "Balsa data directory. Do not edit.\nversion = 9\n";
+        var checksum = new CRC32C();
+        checksum.update(newer.getBytes(UTF_8));
+        Files.writeString(
+                directory.resolve("FORMAT"),
+                newer + "checksum = %08x\n".formatted(checksum.getValue()));
 
         rejects(directory.toString(), Map.of(), "version 9");
     }

@@ -27,16 +27,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
 
 /// The data directory of one member. It is locked while open, and records its member, cluster and
-/// group. A directory that belongs to another member, has another format version, or contains files
+/// group. A directory that belongs to another member, has a newer format version, or contains files
 /// but no FORMAT file is rejected. What a new volume may contain, `lost+found` and hidden files, is
 /// ignored.
 ///
 ///     LOCK      locked by the process that uses the directory; contains its pid
-///     FORMAT    format version, cluster, member and group, as text
+///     FORMAT    format version, cluster, member, group and a checksum, as text
 ///     …         one subdirectory for each Disk
 public final class DataDirectory implements AutoCloseable {
+    /// The newest format version that this build reads. See docs/internals/formats.md.
+    public static final int VERSION = 1;
+
+    /// The format version of a new directory.
+    public static final int FIRST_VERSION = 1;
+
     private static final String FORMAT = "FORMAT";
     private static final String UNFINISHED_FORMAT = "FORMAT.new";
     private static final String DISCARDED = "FORMAT.discarded";
@@ -81,7 +89,7 @@ public final class DataDirectory implements AutoCloseable {
         rejectUnknownFiles(path);
         var lockFile = DirectoryLock.acquire(path);
         try {
-            var expected = new Identity(Identity.VERSION, clusterId, member.value(), group);
+            var expected = new Identity(FIRST_VERSION, clusterId, member.value(), group);
             var isNew = !Files.exists(path.resolve(FORMAT));
             if (isNew) {
                 rejectUnknownFiles(path);
@@ -109,11 +117,10 @@ public final class DataDirectory implements AutoCloseable {
                             ? "it is a file: specify a member's data directory"
                             : "no such directory");
         }
-        var file = path.resolve(FORMAT);
-        if (!Files.exists(file)) {
+        if (!exists(path)) {
             throw new IOException("it has no file " + FORMAT + ", so it is not a data directory");
         }
-        checkVersion(path, Identity.parse(file, Files.readAllBytes(file)));
+        Identity.read(path);
         return openUnchecked(path);
     }
 
@@ -135,14 +142,12 @@ public final class DataDirectory implements AutoCloseable {
 
     /// The owner of a directory; empty if it has none yet. Takes no lock and changes nothing.
     ///
-    /// @throws IOException when its FORMAT file cannot be read, or has another version
+    /// @throws IOException when its FORMAT file cannot be read, or has a newer version
     public static Optional<Owner> ownerOf(Path root) throws IOException {
-        var file = root.resolve(FORMAT);
-        if (!Files.exists(file)) {
+        if (!exists(root)) {
             return Optional.empty();
         }
-        var found = Identity.parse(file, Files.readAllBytes(file));
-        checkVersion(root, found);
+        var found = Identity.read(root);
         return Optional.of(new Owner(found.clusterId, MemberId.of(found.member)));
     }
 
@@ -292,19 +297,8 @@ public final class DataDirectory implements AutoCloseable {
         FileDisk.deleteDirectory(unfinished);
     }
 
-    private static void checkVersion(Path path, Identity found) throws IOException {
-        if (found.version != Identity.VERSION) {
-            throw new IOException(
-                    ("%s has format version %d, but this version of Balsa reads"
-                                    + " version %d: use the version that wrote it")
-                            .formatted(path, found.version, Identity.VERSION));
-        }
-    }
-
     private static void checkIdentity(Path path, Identity expected) throws IOException {
-        var file = path.resolve(FORMAT);
-        var found = Identity.parse(file, Files.readAllBytes(file));
-        checkVersion(path, found);
+        var found = Identity.read(path);
         if (found.clusterId != expected.clusterId) {
             throw new IOException(
                     ("%s belongs to cluster %016x, not to %016x: the cluster name or"
@@ -404,8 +398,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /// Durably assigns the directory to another cluster.
     public void moveToCluster(long clusterId) throws IOException {
-        var file = root.resolve(FORMAT);
-        var old = Identity.parse(file, Files.readAllBytes(file));
+        var old = Identity.read(root);
         write(root, new Identity(old.version, clusterId, old.member, old.group));
     }
 
@@ -420,48 +413,54 @@ public final class DataDirectory implements AutoCloseable {
         lockFile.close();
     }
 
-    /// The content of the file FORMAT.
+    /// The content of the file FORMAT. In every version, it begins with the title and the version,
+    /// and ends with the CRC-32C of all other lines.
     private record Identity(int version, long clusterId, long member, long group) {
-        private static final int VERSION = 1;
-        private static final String TITLE = "Balsa data directory. Do not edit.";
+        private static final String TITLE = "Balsa data directory. Do not edit.\n";
+        private static final Pattern ANY_VERSION =
+                Pattern.compile(
+                        "(%sversion = (\\d{1,9})\n(?s:.*))checksum = .*\n".formatted(TITLE));
+        private static final Pattern OWNER =
+                Pattern.compile("cluster = (\\p{XDigit}{16})\nmember = (\\d+)\ngroup = (\\d+)\n");
 
         String text() {
-            return "%s%nversion = %d%ncluster = %016x%nmember = %d%ngroup = %d%n"
-                    .formatted(TITLE, version, clusterId, member, group);
+            return sealed(
+                    "%sversion = %s\ncluster = %016x\nmember = %s\ngroup = %s\n"
+                            .formatted(TITLE, version, clusterId, member, group));
+        }
+
+        private static String sealed(String lines) {
+            var checksum = new CRC32C();
+            checksum.update(lines.getBytes(UTF_8));
+            return lines + "checksum = %08x\n".formatted(checksum.getValue());
         }
 
         /// @throws CorruptLogException when the file is corrupt
-        static Identity parse(Path file, byte[] bytes) throws IOException {
-            var lines = new String(bytes, UTF_8).lines().toList();
-            try {
-                var version = Integer.parseInt(value(lines, 1, "version"));
-                if (version != VERSION) {
-                    return new Identity(version, 0, 0, 0);
-                }
-                var cluster = Long.parseUnsignedLong(value(lines, 2, "cluster"), 16);
-                var member = Long.parseLong(value(lines, 3, "member"));
-                if (lines.size() == 5) {
-                    var group = Long.parseLong(value(lines, 4, "group"));
-                    return new Identity(version, cluster, member, group);
-                }
-            } catch (IllegalArgumentException ignored) {
-                // As below.
+        /// @throws IOException when it has a newer version
+        static Identity read(Path root) throws IOException {
+            var file = root.resolve(FORMAT);
+            var text = new String(Files.readAllBytes(file), UTF_8);
+            var lines = ANY_VERSION.matcher(text);
+            var isIntact = lines.matches() && sealed(lines.group(1)).equals(text);
+            var version = isIntact ? Integer.parseInt(lines.group(2)) : 0;
+            if (version > VERSION) {
+                throw new IOException(
+                        ("%s has format version %d, but this version of Balsa reads"
+                                        + " version %d: use the version that wrote it")
+                                .formatted(root, version, VERSION));
             }
-            throw new CorruptLogException(
-                    ("%s cannot be read. It records which cluster, member and group"
-                                    + " this directory belongs to: restore its content")
-                            .formatted(file));
-        }
-
-        private static String value(List<String> lines, int number, String key) {
-            if (lines.size() <= number || !lines.getFirst().equals(TITLE)) {
-                throw new IllegalArgumentException();
+            var owner = OWNER.matcher(text);
+            if (!isIntact || !owner.find()) {
+                throw new CorruptLogException(
+                        ("%s cannot be read. It records which cluster, member and group this"
+                                        + " directory belongs to: restore its content, or replace the member")
+                                .formatted(file));
             }
-            var parts = lines.get(number).split(" = ", -1);
-            if (parts.length != 2 || !parts[0].equals(key)) {
-                throw new IllegalArgumentException();
-            }
-            return parts[1];
+            return new Identity(
+                    version,
+                    Long.parseUnsignedLong(owner.group(1), 16),
+                    Long.parseLong(owner.group(2)),
+                    Long.parseLong(owner.group(3)));
         }
     }
 

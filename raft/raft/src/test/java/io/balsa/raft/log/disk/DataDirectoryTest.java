@@ -3,6 +3,8 @@ package io.balsa.raft.log.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.spi.CorruptLogException;
 
@@ -18,6 +20,7 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.zip.CRC32C;
 
 class DataDirectoryTest {
     private static final long CLUSTER = 0xCAFE;
@@ -174,17 +177,39 @@ class DataDirectoryTest {
     @Test
     void recordsVersionClusterMemberAndGroup() throws IOException {
         openAndClose();
-        assertThat(path.resolve("FORMAT")).hasContent(WITHOUT_GROUP + "group = 1\n");
+        assertThat(path.resolve("FORMAT")).hasContent(sealed(WITHOUT_GROUP + "group = 1\n"));
     }
 
     @Test
     void rejectsAnUnknownFormatVersion() throws IOException {
         openAndClose();
         var file = path.resolve("FORMAT");
-        Files.writeString(file, Files.readString(file).replace("version = 1", "version = 7"));
+        Files.writeString(file, sealed(TITLE + "version = 7\nstores = 3\n"));
         assertRejected()
                 .hasMessageContaining(
                         "format version 7, but this version of Balsa reads version 1");
+    }
+
+    private static String sealed(String lines) {
+        var checksum = new CRC32C();
+        checksum.update(lines.getBytes(UTF_8));
+        return lines + "checksum = %08x\n".formatted(checksum.getValue());
+    }
+
+    @Test
+    void noticesEveryFlippedBitOfTheFormatFile() throws IOException {
+        openAndClose();
+        var file = path.resolve("FORMAT");
+        var intact = Files.readAllBytes(file);
+        for (var bit = 0; bit < intact.length * Byte.SIZE; bit++) {
+            var flipped = intact.clone();
+            flipped[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
+            Files.write(file, flipped);
+
+            assertThatThrownBy(() -> DataDirectory.ownerOf(path))
+                    .as("bit %d", bit)
+                    .isInstanceOf(CorruptLogException.class);
+        }
     }
 
     @ParameterizedTest
