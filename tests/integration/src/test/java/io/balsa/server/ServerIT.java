@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.testkit.network.FreePorts;
@@ -37,7 +36,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.zip.CRC32C;
 
 class ServerIT {
     @RegisterExtension final TestCluster members = new TestCluster();
@@ -145,12 +143,9 @@ class ServerIT {
     void rejectsADirectoryOfAnotherFormat() throws Exception {
         var directory = members.directory();
         members.start(TestCluster.settings(directory)).close();
-        var newer = "Balsa data directory. Do not edit.\nversion = 9\n";
-        var checksum = new CRC32C();
-        checksum.update(newer.getBytes(UTF_8));
-        Files.writeString(
-                directory.resolve("FORMAT"),
-                newer + "checksum = %08x\n".formatted(checksum.getValue()));
+        try (var stopped = DataDirectory.openExisting(directory)) {
+            stopped.raiseVersion(9);
+        }
 
         rejects(directory.toString(), Map.of(), "version 9");
     }

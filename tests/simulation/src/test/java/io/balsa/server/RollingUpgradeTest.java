@@ -21,6 +21,23 @@ class RollingUpgradeTest {
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
     @Test
+    void directoriesAdmitTheOldReleaseUntilTheNewVersionIsUsed() {
+        members.cluster().setVersionOfNewMachines(NEXT);
+        var upgraded = members.three();
+        var store = members.leader(upgraded).running().member().store();
+        var absent = members.followers(upgraded).getFirst();
+        absent.crash();
+        assertThat(upgraded).allMatch(member -> member.directoryVersion() == KvStore.VERSION);
+
+        var reached = ClusterVersion.of(store, _ -> OptionalInt.of(NEXT)).reach(NEXT);
+        members.await(reached::isDone);
+        absent.start();
+
+        members.await(
+                () -> upgraded.stream().allMatch(member -> member.directoryVersion() == NEXT));
+    }
+
+    @Test
     void aMemberThatMissedAnOldLearnerDoesNotRaiseTheVersion() {
         members.cluster().setVersionOfNewMachines(NEXT);
         var upgraded = members.three();

@@ -183,6 +183,11 @@ public final class ProcessMachine implements Supervisor.Machine {
     }
 
     @Override
+    public void raiseVersion(int version) throws IOException {
+        requireNonNull(directory).raiseVersion(version);
+    }
+
+    @Override
     public void restore(Identity owner) throws StartException {
         ClusterRestore.restoreConfigured(configured, owner);
     }

@@ -78,6 +78,7 @@ import io.balsa.raft.Incremental;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
+import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.model.EntryId;
@@ -147,13 +148,13 @@ public final class KvStore
                 Digesting,
                 Machine.Repairable,
                 Closeable {
-    /// The highest cluster version that this build supports. Increment it for any change to
-    /// commands or snapshots that older builds could not apply identically, and use the change only
-    /// once [#version] has reached the new number.
-    public static final int VERSION = 1;
+    /// The highest cluster version that this build supports, which is also the format version of a
+    /// directory that has it. Increment it for any change that older builds could not read or apply
+    /// identically, and use the change only once [#version] has reached the new number.
+    public static final int VERSION = DataDirectory.VERSION;
 
     /// The cluster version of a new store.
-    public static final int FIRST_VERSION = 1;
+    public static final int FIRST_VERSION = DataDirectory.FIRST_VERSION;
 
     /// The revision of an empty store. The first write creates the next one.
     public static final long FIRST_REVISION = MvccStore.FIRST_REVISION;
@@ -182,7 +183,7 @@ public final class KvStore
     private final LeaseCommands leaseCommands;
     private volatile AuthState auth = AuthState.EMPTY;
     private long authDigest;
-    private int version = FIRST_VERSION;
+    private volatile int version = FIRST_VERSION;
     private Bytes backupState = Bytes.EMPTY;
     private volatile boolean needsBump;
     private volatile RevisionTimes times = RevisionTimes.NONE;
@@ -808,7 +809,7 @@ public final class KvStore
     }
 
     /// The cluster version: the commands and snapshot formats that all members support. It starts
-    /// at [#FIRST_VERSION] and is raised by [Command.RaiseVersion].
+    /// at [#FIRST_VERSION] and is raised by [Command.RaiseVersion]. Thread-safe.
     public int version() {
         return version;
     }

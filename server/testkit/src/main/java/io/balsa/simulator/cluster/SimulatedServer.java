@@ -128,6 +128,7 @@ public final class SimulatedServer implements FaultTarget {
     private @Nullable Incarnation incarnation;
     private int installedVersion;
     private int runningVersion;
+    private int directoryVersion = KvStore.FIRST_VERSION;
     private boolean isStopping;
     private boolean hasBadReads;
     private boolean hadBadReads;
@@ -170,6 +171,11 @@ public final class SimulatedServer implements FaultTarget {
     /// Installs a release that supports this cluster version. It runs from the next start on.
     public void install(int version) {
         installedVersion = version;
+    }
+
+    /// The lowest cluster version of a release that its data directory admits.
+    public int directoryVersion() {
+        return directoryVersion;
     }
 
     /// Lets each start create meters, which seeds do without because they are slow to create.
@@ -257,6 +263,7 @@ public final class SimulatedServer implements FaultTarget {
                 throw new ForeignDirectory();
             }
             if (identity == null) {
+                directoryVersion = KvStore.FIRST_VERSION;
                 identityListener.accept(owner);
             }
             identity = owner;
@@ -268,6 +275,11 @@ public final class SimulatedServer implements FaultTarget {
         public void moveTo(long other) {
             identity = new Identity(other, requireNonNull(identity).member());
             narrate("is forced into a new cluster");
+        }
+
+        @Override
+        public void raiseVersion(int version) {
+            directoryVersion = version;
         }
 
         @Override

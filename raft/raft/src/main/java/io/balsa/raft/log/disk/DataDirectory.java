@@ -402,6 +402,15 @@ public final class DataDirectory implements AutoCloseable {
         write(root, new Identity(old.version, clusterId, old.member, old.group));
     }
 
+    /// Durably raises the format version, unless it is that high. Builds that do not read it then
+    /// refuse the directory before they change anything.
+    public void raiseVersion(int version) throws IOException {
+        var old = Identity.read(root);
+        if (version > old.version) {
+            write(root, new Identity(version, old.clusterId, old.member, old.group));
+        }
+    }
+
     /// The absolute path.
     public Path path() {
         return root;

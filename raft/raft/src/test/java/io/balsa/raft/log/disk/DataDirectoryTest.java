@@ -190,6 +190,16 @@ class DataDirectoryTest {
                         "format version 7, but this version of Balsa reads version 1");
     }
 
+    @Test
+    void neverLowersTheVersionAndRejectsARaisedOne() throws IOException {
+        try (var directory = DataDirectory.open(path, CLUSTER, MEMBER)) {
+            directory.raiseVersion(0);
+            assertThat(path.resolve("FORMAT")).content().contains("version = 1");
+            directory.raiseVersion(DataDirectory.VERSION + 1);
+        }
+        assertRejected().hasMessageContaining("has format version 2");
+    }
+
     private static String sealed(String lines) {
         var checksum = new CRC32C();
         checksum.update(lines.getBytes(UTF_8));

@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.kv.store.KvStore;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.repair.LogFiles;
@@ -116,6 +117,9 @@ public final class Supervisor {
 
         /// Durably assigns the open directory to another cluster.
         void moveTo(long cluster) throws IOException;
+
+        /// Durably marks the open directory, so that builds below this cluster version refuse it.
+        void raiseVersion(int version) throws IOException;
 
         /// Fills the empty directory from the configured backup.
         void restore(Identity owner) throws Exception;
@@ -271,6 +275,7 @@ public final class Supervisor {
         private long askedTerm;
 
         private int looksInContact;
+        private int recordedVersion = KvStore.FIRST_VERSION;
 
         Attempt() throws Exception {}
 
@@ -516,7 +521,21 @@ public final class Supervisor {
             if (equals(attempt)) {
                 running.log.record();
                 running.recordPeerUrls();
+                var version = running.member.store().version();
+                if (version > recordedVersion) {
+                    step(this, () -> record(version));
+                }
                 clock.schedule(() -> tick(running), TICK_NANOS);
+            }
+        }
+
+        /// Until this succeeds, an older build starts, and stops at the entry that it lacks.
+        private void record(int version) {
+            try {
+                machine.raiseVersion(version);
+                recordedVersion = version;
+            } catch (IOException failure) {
+                LOG.debug("cannot record the cluster version yet", failure);
             }
         }
 

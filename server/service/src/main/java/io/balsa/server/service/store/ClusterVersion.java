@@ -70,7 +70,7 @@ public record ClusterVersion(Cluster cluster, Function<MemberId, OptionalInt> ve
     private record RaftCluster(ReplicatedStore store) implements Cluster {
         @Override
         public CompletableFuture<Integer> version() {
-            return store.queryAsCluster(KvStore::version, Consistency.LOCAL);
+            return CompletableFuture.completedFuture(store.version());
         }
 
         @Override

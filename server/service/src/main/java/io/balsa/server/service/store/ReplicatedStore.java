@@ -500,6 +500,11 @@ public final class ReplicatedStore {
         return store.auth();
     }
 
+    /// The cluster version that this member has applied.
+    public int version() {
+        return store.version();
+    }
+
     /// The members whose state has diverged from this one's. It should always be empty.
     public SortedSet<MemberId> divergedFrom() {
         return node.divergedFrom();
