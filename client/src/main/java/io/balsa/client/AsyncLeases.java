@@ -64,9 +64,9 @@ public final class AsyncLeases {
                 () ->
                         call(
                                         LeaseServiceGrpc.getGrantMethod(),
-                                        GrantLeaseRequest.newBuilder().setTtlMillis(millis).build(),
+                                        GrantLeaseRequest.newBuilder().setTtlMs(millis).build(),
                                         RetryPolicy.ONCE)
-                                .thenApply(lease -> granted(lease.getId(), lease.getTtlMillis())),
+                                .thenApply(lease -> granted(lease.getId(), lease.getTtlMs())),
                 () ->
                         call(
                                         LeaseGrpc.getLeaseGrantMethod(),
@@ -157,8 +157,8 @@ public final class AsyncLeases {
                             ? Optional.of(
                                     new LeaseStatus(
                                             id,
-                                            Duration.ofMillis(lease.getTtlMillis()),
-                                            Duration.ofMillis(lease.getRemainingMillis()),
+                                            Duration.ofMillis(lease.getTtlMs()),
+                                            Duration.ofMillis(lease.getRemainingMs()),
                                             keysOf(lease.getKeysList())))
                             : Optional.empty();
                 });

@@ -40,15 +40,15 @@ public record LeaseService(LeaseRequests leases, long timeoutNanos) {
 
     private Request<GrantLeaseResponse> grant(GrantLeaseRequest request) throws RequestFailure {
         var id = request.getId() == 0 ? leases.newId() : request.getId();
-        var ttlMillis = request.getTtlMillis();
+        var ttlMillis = request.getTtlMs();
         if (ttlMillis == 0) {
-            throw RequestFailure.invalid("ttl_millis is required");
+            throw RequestFailure.invalid("ttl_ms is required");
         }
         return leases.grant(id, ttlMillis < 0 ? Long.MAX_VALUE : ttlMillis)
                 .map(reply ->
                         GrantLeaseResponse.newBuilder()
                                 .setId(id)
-                                .setTtlMillis(ttlMillis(reply).getFirst())
+                                .setTtlMs(ttlMillis(reply).getFirst())
                                 .build());
     }
 
@@ -73,8 +73,8 @@ public record LeaseService(LeaseRequests leases, long timeoutNanos) {
         var lease =
                 Lease.newBuilder()
                         .setId(id)
-                        .setTtlMillis(status.ttlMillis())
-                        .setRemainingMillis(status.remainingMillis());
+                        .setTtlMs(status.ttlMillis())
+                        .setRemainingMs(status.remainingMillis());
         status.keys().forEach(key -> lease.addKeys(ByteStrings.string(key)));
         return LeaseStatusResponse.newBuilder().setLease(lease).build();
     }

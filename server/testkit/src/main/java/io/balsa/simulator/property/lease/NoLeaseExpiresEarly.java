@@ -112,7 +112,7 @@ public final class NoLeaseExpiresEarly implements Property {
             switch (response) {
                 case LeaseGrantResponse grant ->
                         promise(grant.getID(), sent, SECONDS.toMillis(grant.getTTL()));
-                case GrantLeaseResponse grant -> promise(grant.getId(), sent, grant.getTtlMillis());
+                case GrantLeaseResponse grant -> promise(grant.getId(), sent, grant.getTtlMs());
                 case LeaseKeepAliveResponse renewal when renewal.getTTL() > 0 ->
                         onRenewed(renewal.getID(), sent);
                 case LeaseKeepAliveResponse renewal -> onReportedExpired(renewal.getID(), sent);

@@ -68,18 +68,18 @@ public final class RemainingTtlCountsDown implements Property {
         @Override
         public void onSent(Object response) {
             var lease = ((LeaseStatusResponse) response).getLease();
-            if (lease.getRemainingMillis() == 0
+            if (lease.getRemainingMs() == 0
                     || countdown == null
                     || !countdown.equals(countdownOf(countdown.lease))) {
                 return;
             }
             var earlier = readings.get(countdown);
-            var deadline = nowMillis() + lease.getRemainingMillis();
+            var deadline = nowMillis() + lease.getRemainingMs();
             if (earlier == null || deadline < earlier.deadlineMillis) {
                 readings.put(countdown, new Reading(cluster.world().now(), deadline));
             }
             if (earlier != null) {
-                judge(countdown, earlier, lease.getRemainingMillis(), lease.getTtlMillis());
+                judge(countdown, earlier, lease.getRemainingMs(), lease.getTtlMs());
             }
         }
 

@@ -36,7 +36,7 @@ final class IdleLease {
     }
 
     void start() {
-        var request = GrantLeaseRequest.newBuilder().setTtlMillis(TTL_MILLIS).build();
+        var request = GrantLeaseRequest.newBuilder().setTtlMs(TTL_MILLIS).build();
         context.call(
                 client,
                 LeaseServiceGrpc.getGrantMethod(),

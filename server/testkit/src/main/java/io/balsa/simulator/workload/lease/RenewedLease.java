@@ -64,7 +64,7 @@ public final class RenewedLease {
                         }
                     });
         } else {
-            var request = GrantLeaseRequest.newBuilder().setTtlMillis(ttlMillis).build();
+            var request = GrantLeaseRequest.newBuilder().setTtlMs(ttlMillis).build();
             context.call(
                     client,
                     LeaseServiceGrpc.getGrantMethod(),
@@ -73,7 +73,7 @@ public final class RenewedLease {
                         if (lease == null) {
                             retry.run();
                         } else {
-                            var ttl = lease.getTtlMillis();
+                            var ttl = lease.getTtlMs();
                             onGranted.accept(new RenewedLease(context, client, lease.getId(), ttl));
                         }
                     });

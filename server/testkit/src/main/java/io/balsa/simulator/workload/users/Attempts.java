@@ -172,7 +172,7 @@ final class Attempts {
     }
 
     private List<Attempt<?, ?>> leases(Tenant tenant) {
-        var grant = GrantLeaseRequest.newBuilder().setTtlMillis(TTL_SECONDS * 1_000);
+        var grant = GrantLeaseRequest.newBuilder().setTtlMs(TTL_SECONDS * 1_000);
         var attach = put(tenant).setKey(Tenant.BOB.key("leased")).setLease(lease);
         return List.of(
                 keepAlive(),

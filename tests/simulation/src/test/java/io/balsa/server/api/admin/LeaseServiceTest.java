@@ -46,9 +46,9 @@ class LeaseServiceTest {
         members.advance(Duration.ofSeconds(10));
         var lease = status(server, -7);
         assertThat(granted.getId()).isPositive();
-        assertThat(granted.getTtlMillis()).isEqualTo(123_456);
-        assertThat(lease.getTtlMillis()).isEqualTo(99_999);
-        assertThat(lease.getRemainingMillis()).isBetween(89_990L, 89_999L);
+        assertThat(granted.getTtlMs()).isEqualTo(123_456);
+        assertThat(lease.getTtlMs()).isEqualTo(99_999);
+        assertThat(lease.getRemainingMs()).isBetween(89_990L, 89_999L);
         assertThat(lease.getKeysList()).containsExactly(copyFromUtf8("k"));
         assertThat(
                         etcd(server)
@@ -68,8 +68,8 @@ class LeaseServiceTest {
 
         var granted = grant(server, 1, 8);
         put(server, Put.newBuilder().setLease(8));
-        assertThat(granted.getTtlMillis()).isGreaterThan(1);
-        members.advance(Duration.ofMillis(granted.getTtlMillis() - 10));
+        assertThat(granted.getTtlMs()).isGreaterThan(1);
+        members.advance(Duration.ofMillis(granted.getTtlMs() - 10));
         assertThat(leaseOfKey(server)).isEqualTo(8);
         members.advance(Duration.ofSeconds(1));
         assertThat(leaseOfKey(server)).isEqualTo(-1);
@@ -121,7 +121,7 @@ class LeaseServiceTest {
 
     private GrantLeaseResponse grant(SimulatedServer server, long ttlMillis, long id) {
         return leases(server)
-                .grant(GrantLeaseRequest.newBuilder().setTtlMillis(ttlMillis).setId(id).build());
+                .grant(GrantLeaseRequest.newBuilder().setTtlMs(ttlMillis).setId(id).build());
     }
 
     private Lease status(SimulatedServer server, long id) {

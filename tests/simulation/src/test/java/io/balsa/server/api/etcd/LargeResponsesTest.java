@@ -169,7 +169,7 @@ class LargeResponsesTest {
         JsonFormat.parser().merge(reply.substring("200 ".length()), json);
 
         assertThat(status.getGrantedTTL()).isEqualTo(600);
-        assertThat(own.getLease().getTtlMillis()).isEqualTo(600_000);
+        assertThat(own.getLease().getTtlMs()).isEqualTo(600_000);
         assertSame(status.getKeysList(), keys);
         assertSame(own.getLease().getKeysList(), keys);
         assertSame(json.getKeysList(), keys);
