@@ -98,18 +98,22 @@ public final class EmbeddedMember implements AutoCloseable {
     /// Starts a single-member cluster that opens no port.
     ///
     /// @param directory the data directory; created if it does not exist
-    /// @throws StartException if it cannot start, for example because another member uses the
+    /// @throws IOException if it cannot start, for example because another member uses the
     ///   directory
-    public static EmbeddedMember start(Path directory) throws StartException {
+    public static EmbeddedMember start(Path directory) throws IOException {
         return start(MemberOptions.standalone(directory));
     }
 
     /// Starts a member. Its client's calls wait until the cluster has a leader.
     ///
-    /// @throws StartException if it cannot start; all resources are then released
+    /// @throws IOException if it cannot start; all resources are then released
     /// @throws IllegalArgumentException if a setting is invalid; the message says why
-    public static EmbeddedMember start(MemberOptions options) throws StartException {
-        return new EmbeddedMember(Server.start(config(options), options.ports()));
+    public static EmbeddedMember start(MemberOptions options) throws IOException {
+        try {
+            return new EmbeddedMember(Server.start(config(options), options.ports()));
+        } catch (StartException failure) {
+            throw new IOException(failure.getMessage(), failure.getCause());
+        }
     }
 
     private static ServerConfig config(MemberOptions options) {

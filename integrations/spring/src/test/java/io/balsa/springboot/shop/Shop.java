@@ -2,13 +2,13 @@ package io.balsa.springboot.shop;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.embedded.EmbeddedMember;
-import io.balsa.server.startup.StartException;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
 
+import java.io.IOException;
 import java.nio.file.Path;
 
 @SpringBootApplication
@@ -18,7 +18,7 @@ class Shop {
     }
 
     @Bean
-    EmbeddedMember member(@Value("${shop.data}") Path directory) throws StartException {
+    EmbeddedMember member(@Value("${shop.data}") Path directory) throws IOException {
         return EmbeddedMember.start(directory);
     }
 

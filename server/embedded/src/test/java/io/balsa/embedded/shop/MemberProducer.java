@@ -2,7 +2,6 @@ package io.balsa.embedded.shop;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.embedded.EmbeddedMember;
-import io.balsa.server.startup.StartException;
 
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
@@ -10,14 +9,14 @@ import jakarta.inject.Singleton;
 
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
+import java.io.IOException;
 import java.nio.file.Path;
 
 @Singleton
 class MemberProducer {
     @Produces
     @Singleton
-    EmbeddedMember member(@ConfigProperty(name = "shop.data") String directory)
-            throws StartException {
+    EmbeddedMember member(@ConfigProperty(name = "shop.data") String directory) throws IOException {
         return EmbeddedMember.start(Path.of(directory));
     }
 
