@@ -34,6 +34,7 @@
     <dependency>
       <groupId>io.balsa</groupId>
       <artifactId>balsa-server-testkit</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
@@ -174,6 +175,17 @@
             <configuration>
               <includeGroupIds>software.amazon,org.reactivestreams</includeGroupIds>
               <outputDirectory>${project.build.directory}/lib/s3</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>collect-simulator</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>balsa-raft-testkit,balsa-server-testkit</includeArtifactIds>
+              <outputDirectory>${project.build.directory}/simulator</outputDirectory>
             </configuration>
           </execution>
           <!-- For ./balsa. The packages leave it out: it is large, and specific to a platform. -->

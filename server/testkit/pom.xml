@@ -25,7 +25,7 @@
       <groupId>io.balsa</groupId>
       <artifactId>balsa-client-unshaded</artifactId>
     </dependency>
-    <!-- The simulator ships with the CLI. Only the contract suites need the test libraries. -->
+    <!-- Only the contract suites need the test libraries. -->
     <dependency>
       <groupId>io.balsa</groupId>
       <artifactId>balsa-raft-testkit</artifactId>
@@ -43,6 +43,14 @@
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
     </dependency>
     <!-- For TestCluster. -->
     <dependency>

@@ -34,7 +34,6 @@ import io.balsa.cli.lock.LockCommand;
 import io.balsa.cli.migrate.MigrateCommand;
 import io.balsa.cli.serve.EtcdCommand;
 import io.balsa.cli.serve.ServeCommand;
-import io.balsa.cli.simulate.SimulateCommand;
 import io.balsa.cli.snapshot.SnapshotCommand;
 import io.balsa.cli.tls.TlsCommand;
 
@@ -87,7 +86,6 @@ final class Commands {
                     add(SECURITY, "role", RoleCommand.class),
                     add(OTHER, "context", ContextCommand.class),
                     add(OTHER, "bench", BenchCommand.class),
-                    add(OTHER, "simulate", SimulateCommand.class),
                     add(OTHER, "completion", CompletionCommand.class),
                     add(OTHER, "version", VersionCommand.class),
                     add(OTHER, "help", HelpCommand.class));

@@ -108,7 +108,6 @@ class EveryCommandIT {
             tls list --dir $D/tls
             config check
             config example
-            simulate --seed 1
             completion bash
             version
             help lease grant

@@ -155,6 +155,8 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                                     "org.slf4j..",
                                     "io.grpc..",
                                     "com.google.protobuf..",
+                                    "ch.qos.logback.classic",
+                                    "picocli",
                                     "org.bouncycastle.crypto..")),
                     module(
                             "server/embedded",
@@ -197,14 +199,12 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                             List.of(
                                     "server/app",
                                     "server/service",
-                                    "server/testkit",
                                     "client",
                                     "raft/tls",
                                     "server/api",
                                     "server/store",
                                     "raft/core",
-                                    "raft/raft",
-                                    "raft/testkit"),
+                                    "raft/raft"),
                             ANY));
 
     private static MavenModule module(

@@ -121,11 +121,4 @@ public final class Logging {
             context.stop();
         }
     }
-
-    /// Turns all logging off, for members that are meant to fail. Must be called before the first
-    /// logger is created.
-    public static void silence() {
-        apply("OFF", "TEXT");
-        audit(Audit.OFF);
-    }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import java.util.List;
 import java.util.function.LongFunction;
 
-/// The seeds of the whole server that tests run. `balsa simulate` runs more.
+/// The seeds of the whole server that tests run. `./balsa simulate` runs more.
 @Timeout(value = 1, unit = HOURS)
 class ServerSimulationTest {
     private static final Seeds AUTOPILOT = seeds(Plan::ofAutopilot, "--autopilot ");
@@ -29,7 +29,7 @@ class ServerSimulationTest {
                 seed -> ServerSimulation.run(plans.apply(seed)).summary(),
                 seed -> {
                     var shrunk = Shrinker.shrink(ServerSimulation.run(plans.apply(seed)));
-                    return "balsa simulate %s--seed %d%n%s"
+                    return "./balsa simulate %s--seed %d%n%s"
                             .formatted(option, seed, new Story(shrunk).brief());
                 });
     }
