@@ -9,6 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>balsa-client-unshaded</artifactId>
+  <name>${project.artifactId}</name>
   <description>The Java client, on the application's own gRPC, Netty and protobuf. Prefer balsa-client.</description>
 
   <properties>

@@ -4,7 +4,7 @@
 #
 # Exits with 0 if every check passes, and always removes its containers, network and volumes.
 #
-# BALSA_IMAGE   the image (default: balsa:local); deploy/Dockerfile explains how to build it
+# BALSA_IMAGE   the image (default: balsa:local); deploy/image/Dockerfile explains how to build it
 # ENGINE        podman or docker (default: the one that is available)
 # OCI_RUNTIME   overrides podman's runtime, for example with runc
 #
@@ -35,7 +35,7 @@ find_engine() {
   fi
   compose+=(-p "$project" -f "$deploy/compose.yaml" -f "$deploy/failover.yaml")
   "${engine[@]}" image inspect "$image" >/dev/null 2>&1 ||
-    abort "there is no image $image: deploy/Dockerfile explains how to build it"
+    abort "there is no image $image: deploy/image/Dockerfile explains how to build it"
 }
 
 is_wanted() {

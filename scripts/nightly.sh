@@ -44,7 +44,7 @@ limits          | | tagged EveryLimitIT -pl tests/scenarios -am
 scenarios       | root mkfs | tagged "**/scenarios/**/*,!**/overload/*,!ChaosIT,!HostileApplicationsIT" -pl tests/scenarios -am -Dscenario.transport=$(pick grpc http tcp)
 slow-tests      | chromium | tagged "*Test,*IT,!*Bugs*Test,!RacesTest,!ShedLockKitIT,!**/scenarios/**/*" -T1 -Dfaults.seed=$seed
 documents       | etcd etcdctl jq | tests tests/scenarios DocumentedCommandsIT -Ddocs.pages=.
-packages        | root dpkg | deploy/packages/check.sh
+packages        | root dpkg gpg jq unzip xz | deploy/packages/check.sh
 cgroup          | root etcdctl openssl | tests/compatibility/cgroup/run.sh $(pick 256 1024)
 
 vertx           | | tests integrations/adapters "*OfVertxIT"
@@ -66,7 +66,7 @@ go-client       | go openssl etcd | tests/compatibility/go-client/run.sh
 kubernetes      | go | tests/compatibility/kubernetes/run.sh
 kubeadm         | kubernetes etcdctl ip jq | tests/compatibility/kubeadm/run.sh
 control-plane   | kubernetes etcdctl etcdutl ip jq | tests/compatibility/control-plane/run.sh
-helm            | root kubernetes helm coredns containerd runc cni iptables conntrack catatonit podman debootstrap etcd etcdctl ip jq | tests/compatibility/helm/run.sh
+helm            | root kubernetes helm coredns containerd runc cni iptables conntrack catatonit podman xz etcd etcdctl ip jq | tests/compatibility/helm/run.sh
 valkeyrie       | go | tests/compatibility/valkeyrie/run.sh
 coredns         | go | tests/compatibility/coredns/run.sh
 python          | python openssl | tests/compatibility/python/run.sh

@@ -10,7 +10,7 @@ provide() {
   for need in "$@"; do
     case $need in
       root) [ "$(id -u)" = 0 ] ;;
-      chromium | conntrack | containerd | debootstrap | dpkg | faketime | haproxy | iptables | jq | openssl | patroni | podman | runc | catatonit)
+      chromium | conntrack | containerd | debootstrap | dpkg | faketime | gpg | haproxy | iptables | jq | openssl | patroni | podman | runc | catatonit | unzip)
         from_debian "$need" "$need" ;;
       age-keygen) from_debian age-keygen age ;;
       cni) from_debian /usr/lib/cni/bridge containernetworking-plugins ;;
@@ -21,6 +21,7 @@ provide() {
       nft) from_debian nft nftables ;;
       postgres) from_debian '/usr/lib/postgresql/*/bin/postgres' postgresql ;;
       promtool) from_debian promtool prometheus ;;
+      xz) from_debian xz xz-utils ;;
       python) python3 -c 'import ensurepip' 2>/dev/null || apt_install python3-venv ;;
       go) from_conda go go-nocgo=1.26 ;;
       npm) from_conda npm nodejs ;;

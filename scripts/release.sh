@@ -1,40 +1,69 @@
 #!/usr/bin/env bash
 # Builds the files of a release from the current commit, into target/release:
 #
-#   balsa-VERSION.tar.gz          the server and the CLI, for Linux or macOS with Java 25
-#   balsa_VERSION_ARCH.deb        the same with a Java runtime and a systemd unit
-#   balsa-VERSION-maven.tar.gz    the jars with sources, javadoc and POMs, as a Maven repository
-#   balsa-VERSION.cdx.json        the SBOM of the packages (CycloneDX)
+#   balsa-VERSION-linux-ARCH.tar.xz    the server and the CLI, with a Java runtime
+#   balsa-VERSION.tar.gz               the same without one, for Linux or macOS with Java 25
+#   balsa_VERSION_ARCH.deb             the Debian package
+#   balsa-VERSION-linux-ARCH.oci.tar   the container image
+#   balsa-VERSION.tgz                  the Helm chart
+#   balsa-VERSION-maven.zip            the jars, as a bundle for Maven Central
+#   balsa-VERSION.cdx.json             the SBOM of the packages (CycloneDX)
 #   SHA256SUMS
 #
-#   scripts/release.sh [VERSION]    fails unless pom.xml has that version
+#   scripts/release.sh [VERSION]       by default that of pom.xml, without -SNAPSHOT
 #
-# It builds in a clean clone, runs no tests, and publishes nothing.
+# SIGNING_KEY        a key of gpg, which then signs SHA256SUMS and each file of the bundle
+# REPOSITORY_URL     the home of the project, for the POMs
+# IMAGE_REPOSITORY   where the image will be, for the chart
+#
+# It builds in a clean clone, runs no tests, and publishes nothing. Two runs give the same bytes, except for
+# signatures. deploy/packages/build.sh says what it needs.
 set -euo pipefail
 tree=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 # shellcheck source=scripts/jdk.sh
 . "$tree/scripts/jdk.sh"
 JAVA_HOME=$(find_jdk)
 export JAVA_HOME
+# Maven writes the permissions of files into some of the jars.
+umask 022
+
+fail() {
+  echo "release.sh: $1" >&2
+  exit 2
+}
+
+# sign FILE
+sign() {
+  [ -z "${SIGNING_KEY:-}" ] || gpg --batch --yes --armor --local-user "$SIGNING_KEY" --detach-sign "$1"
+}
 
 clone=$(mktemp -d)
 trap 'rm -rf "$clone"' EXIT
 git clone --quiet --no-hardlinks "$tree" "$clone"
 cd "$clone"
 
-version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' pom.xml)
-if [ "${1:-$version}" != "$version" ]; then
-  echo "release.sh: pom.xml has version $version, not $1. Set the version and commit it first." >&2
-  exit 2
-fi
+snapshot=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' pom.xml)
+version=${1:-${snapshot%-SNAPSHOT}}
+[[ $version =~ ^${snapshot%-SNAPSHOT}(-rc\.[0-9]+)?$ ]] || fail "pom.xml has version $snapshot, so this is not $version."
+hash apt-get dpkg-deb jq xz || fail 'it needs Debian or Ubuntu, with the packages jq and xz-utils.'
+sign LICENSE || fail "gpg cannot sign with the key $SIGNING_KEY."
+git ls-files '*pom.xml' deploy/helm/balsa/Chart.yaml | xargs sed -i \
+  "s|$snapshot|$version|; ${REPOSITORY_URL:+s|https://example.org/balsa|$REPOSITORY_URL|}"
 
-mvn -B -ntp -q deploy -Ppackages -Dmaven.test.skip -Dmaven.install.skip=true \
-  -pl '!tests/static-analysis' -DaltDeploymentRepository="release::file://$clone/target/maven"
+mvn -B -ntp -q deploy -Psbom -Dmaven.test.skip -DskipChecks -Dmaven.install.skip=true \
+  -DaltDeploymentRepository="release::file://$clone/target/maven"
 
 out=$tree/target/release
 rm -rf "$out"
-mkdir -p "$out"
-cp deploy/packages/target/balsa{-*.tar.gz,_*.deb,-*.cdx.json} "$out"
-tar -czf "$out/balsa-$version-maven.tar.gz" -C target maven
+deploy/packages/build.sh deploy/packages/target/unchecked "$out"
+
+cd target/maven
+find . -name 'maven-metadata.xml*' -delete
+find . -name '*.jar' -o -name '*.pom' | while read -r file; do sign "$file"; done
+find io -type f | LC_ALL=C sort >../files
+jar_date=$(sed -n 's|.*<project.build.outputTimestamp>\(.*\)<.*|\1|p' ../../pom.xml)
+"$JAVA_HOME/bin/jar" --create --no-manifest --no-compress --date "$jar_date" --file "$out/balsa-$version-maven.zip" @../files
+
 cd "$out"
-sha256sum -- balsa* | tee SHA256SUMS
+LC_ALL=C sha256sum -- balsa* | LC_ALL=C sort -k 2 | tee SHA256SUMS
+sign SHA256SUMS

@@ -3,7 +3,7 @@
 #
 #     podman-compose -f deploy/compose/compose.yaml up -d
 #
-# BALSA_IMAGE       the image (default: balsa:local, see deploy/Dockerfile)
+# BALSA_IMAGE       the image (default: balsa:local, see deploy/image/Dockerfile)
 # CLIENT_PORT_0..2  override the client ports on the host
 
 x-member: &member

@@ -5,7 +5,7 @@ spec:
       image: balsa:local
       # kubeadm's keys and data directory are readable only by root.
       securityContext: {runAsUser: 0, runAsGroup: 0}
-      # Without a memory limit, the heap could grow to 70% of the node's memory.
+      # Without a memory limit, the heap could grow to a quarter of the node's memory.
       env: [{name: BALSA_JAVA_OPTS, value: -Xmx1g}]
       resources:
         requests: {memory: 1280Mi}

@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# Checks that the packages are reproducible and that each of them works.
+# Checks that a release is reproducible and that each of its files works.
 #
-#   deploy/packages/check.sh            # builds the last commit twice, which takes minutes
-#   deploy/packages/check.sh DIRECTORY  # tests the packages in this directory without building
+#   deploy/packages/check.sh            # builds the last commit twice, the second time with signatures
+#   deploy/packages/check.sh DIRECTORY  # tests the release in this directory without building
 #
-# The tarball is tested in a root file system with only a shell, the C library and a JDK 25, and the
-# Debian package in one with only a shell and the C library. Then the Debian package is installed,
-# removed and purged in an overlay of this machine's file system. In each, a member serves a write
-# and a read, and exits on SIGTERM. Everything runs in temporary namespaces.
+# The tarballs are tested in a root file system with only a shell and the C library, one of them with a JDK 25,
+# and the image in its own. The Debian package is installed, removed and purged in an overlay of this machine's
+# file system. In each, a member serves a write and a read, and exits on SIGTERM. Everything runs in temporary
+# namespaces.
 #
-# Needs Linux with overlayfs, root, dpkg, and a JDK 25.
+# Needs Linux with overlayfs, root, gpg, unzip, and what build.sh needs.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 # shellcheck source=scripts/jdk.sh
@@ -26,8 +26,43 @@ ok() {
 
 build() {
   git clone --quiet --no-hardlinks "$here/../.." "$1"
-  (cd "$1" && mvn -B -ntp -q -Ppackages package -Dmaven.test.skip -DskipChecks \
-    -pl deploy/packages -am)
+  "$1/scripts/release.sh"
+}
+
+# check_signed DIRECTORY SIGNED_DIRECTORY: the two releases differ only in their signatures.
+check_signed() {
+  local file
+  gpg --quiet --verify "$2/SHA256SUMS.asc" "$2/SHA256SUMS" 2>/dev/null || fail 'SHA256SUMS is not signed'
+  unzip -q "$1"/*-maven.zip -d "$work_dir/unsigned"
+  unzip -q "$2"/*-maven.zip -d "$work_dir/signed"
+  while read -r file; do
+    gpg --quiet --verify "$file.asc" "$file" 2>/dev/null || fail "${file##*/} is not signed"
+  done < <(find "$work_dir/signed" -name '*.jar' -o -name '*.pom')
+  ok 'the checksums and the jars are signed'
+  diff --recursive --brief --exclude '*.asc' "$work_dir"/{unsigned,signed} || fail 'two builds of the jars differ'
+  diff --brief --exclude 'SHA256SUMS*' --exclude '*-maven.zip' "$1" "$2" || fail 'two builds of the packages differ'
+  ok 'two builds are the same'
+}
+
+# check_bundle ZIP: https://central.sonatype.org/publish/requirements/
+check_bundle() {
+  local pom element file files
+  unzip -q "$1" -d "$work_dir/bundle"
+  for pom in "$work_dir"/bundle/io/balsa/*/*/*.pom; do
+    for element in name description; do
+      grep -q "^  <$element>" "$pom" || fail "${pom##*/} has no $element"
+    done
+    for element in url licenses developers scm; do
+      grep -qE "^  <$element[ >]|<parent>" "$pom" || fail "${pom##*/} has no $element"
+    done
+    ! grep -q SNAPSHOT "$pom" || fail "${pom##*/} depends on a snapshot"
+    files=("$pom")
+    grep -q '<packaging>pom' "$pom" || files+=("${pom%.pom}"{,-sources,-javadoc}.jar)
+    for file in "${files[@]}"; do
+      [ -s "$file" ] && [ -s "$file.md5" ] && [ -s "$file.sha1" ] || fail "${file##*/} or its checksums are missing"
+    done
+  done
+  ok 'the jars have what Maven Central requires'
 }
 
 # An empty file system with a shell and the libraries that Java needs: a JDK brings the rest.
@@ -93,15 +128,30 @@ try_tarball() {
   ok 'the tarball works with nothing but a JDK'
 }
 
-try_unpacked() {
-  local root=$1/unpacked
+try_tarball_with_runtime() {
+  local root=$1/runtime home
   make_root "$root"
-  dpkg-deb -x "$2" "$root"
+  tar -C "$root" -xJf "$2"
+  home=$(cd "$root" && echo balsa-*)
+  ! compgen -G "$root/$home/lib/*testkit*" || fail 'the tarball has the simulator'
+  grep -q '^io.netty:netty-common:.*Apache-2.0' "$root/$home/THIRD-PARTY.txt" || fail 'the licenses are missing'
   install -d -m 700 -o 10001 -g 10001 "$root/var/lib/balsa"
   chmod 1777 "$root/tmp"
-  try_member "$root" 10001:10001 /opt/balsa/bin/balsa --config /etc/balsa/config.toml \
-    --data-dir /var/lib/balsa
-  ok 'the Debian package works with nothing but the C library and a shell'
+  try_member "$root" 10001:10001 "/$home/bin/balsa" --config "/$home/config.toml.example" --data-dir /var/lib/balsa
+  ok "the tarball of $(($(stat -c %s "$2") / 1000000)) MB works with nothing but the C library and a shell"
+}
+
+try_image() {
+  local root=$1/image blobs=$1/layout/blobs/sha256 layer
+  mkdir "$root" "$1/layout"
+  tar -C "$1/layout" -xf "$2"
+  for layer in $(jq -r '.layers[].digest[7:]' "$blobs/$(jq -r '.manifests[0].digest[7:]' "$1/layout/index.json")"); do
+    tar -C "$root" --numeric-owner -xzf "$blobs/$layer"
+  done
+  mount_devices "$root"
+  try_member "$root" 10001:10001 /opt/balsa/bin/balsa --data-dir /var/lib/balsa --set cluster.bootstrap=true
+  chroot "$root" /opt/balsa/bin/etcd --version | grep 'etcd Version' || fail 'the image has no command etcd'
+  ok 'the image works'
 }
 
 try_installed() {
@@ -134,9 +184,10 @@ try_packages() {
   mount -t tmpfs tmpfs "$1"
   ip link set lo up
   jdk=$(find_jdk)
-  try_tarball "$1" "$2"
-  try_unpacked "$1" "$3"
-  try_installed "$1" "$3"
+  try_tarball "$1" "$2"/balsa-*.tar.gz
+  try_tarball_with_runtime "$1" "$2"/balsa-*.tar.xz
+  try_image "$1" "$2"/balsa-*.oci.tar
+  try_installed "$1" "$2"/balsa_*.deb
 }
 
 if [ "${1:-}" = --in-namespaces ]; then
@@ -145,21 +196,23 @@ if [ "${1:-}" = --in-namespaces ]; then
 fi
 
 [ "$(id -u)" = 0 ] || fail 'this needs root'
-# Maven writes the permissions of files into some of the jars.
 umask 022
 work_dir=$(mktemp -d)
 trap 'rm -rf "$work_dir"' EXIT
 packages=${1:-}
 if [ -z "$packages" ]; then
+  export GNUPGHOME=$work_dir/gnupg
+  trap 'gpgconf --kill gpg-agent; rm -rf "$work_dir"' EXIT
+  mkdir -m 700 "$GNUPGHOME"
+  gpg --quiet --batch --passphrase '' --quick-generate-key test@example.org ed25519
   build "$work_dir/one"
-  build "$work_dir/another/path"
-  packages=$work_dir/one/deploy/packages/target/unchecked
-  for package in "$packages"/balsa[-_]*.{tar.gz,deb}; do
-    cmp "$package" "$work_dir/another/path/deploy/packages/target/unchecked/${package##*/}" \
-      || fail "two builds of ${package##*/} differ"
-    ok "two builds of ${package##*/} are the same"
-  done
+  SIGNING_KEY=test@example.org build "$work_dir/another/path"
+  packages=$work_dir/one/target/release
+  check_signed "$packages" "$work_dir/another/path/target/release"
 fi
+
+(cd "$packages" && sha256sum --check --quiet SHA256SUMS) || fail 'a checksum is wrong'
+check_bundle "$packages"/balsa-*-maven.zip
 mkdir "$work_dir/try"
 unshare --mount --pid --net --fork --kill-child --mount-proc \
-  bash "$here/check.sh" --in-namespaces "$work_dir/try" "$packages"/balsa-*.tar.gz "$packages"/balsa_*.deb
+  bash "$here/check.sh" --in-namespaces "$work_dir/try" "$packages"

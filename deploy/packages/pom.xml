@@ -11,7 +11,7 @@
   </parent>
   <artifactId>balsa-packages</artifactId>
   <packaging>pom</packaging>
-  <description>The tarball and, with -Ppackages, the Debian package.</description>
+  <description>The tarball and, with -Psbom, its bill of materials. build.sh makes the other packages.</description>
 
   <properties>
     <unpublished>true</unpublished>
@@ -23,11 +23,40 @@
       <artifactId>balsa-cli</artifactId>
       <version>${project.version}</version>
       <scope>runtime</scope>
+      <!-- Annotations for tools, and a jar without classes. -->
+      <exclusions>
+        <exclusion>
+          <groupId>com.google.android</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.code.findbugs</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.grpc</groupId>
+          <artifactId>grpc-context</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
       <artifactId>balsa-s3</artifactId>
       <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.balsa</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
@@ -63,74 +92,9 @@
 
   <profiles>
     <profile>
-      <id>packages</id>
-      <properties>
-        <debian.architecture>amd64</debian.architecture>
-      </properties>
+      <id>sbom</id>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-clean-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>jlink-needs-a-new-directory</id>
-                <phase>prepare-package</phase>
-                <goals>
-                  <goal>clean</goal>
-                </goals>
-                <configuration>
-                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
-                  <filesets>
-                    <fileset>
-                      <directory>${project.build.directory}/java</directory>
-                    </fileset>
-                  </filesets>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>java-runtime</id>
-                <phase>prepare-package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>jlink</executable>
-                  <arguments>
-                    <argument>@${project.basedir}/../launcher/jlink.options</argument>
-                    <argument>--output</argument>
-                    <argument>${project.build.directory}/java</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-assembly-plugin</artifactId>
-            <executions>
-              <!-- An archive, because jdeb takes the files of a directory in no defined order. -->
-              <execution>
-                <id>java-runtime-archive</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>single</goal>
-                </goals>
-                <configuration>
-                  <finalName>java</finalName>
-                  <descriptors>
-                    <descriptor>java.xml</descriptor>
-                  </descriptors>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
@@ -144,6 +108,7 @@
                 </goals>
                 <configuration>
                   <projectType>application</projectType>
+                  <includeLicenseText>true</includeLicenseText>
                   <skipNotDeployed>false</skipNotDeployed>
                   <skipAttach>true</skipAttach>
                   <outputFormat>json</outputFormat>
@@ -152,87 +117,8 @@
               </execution>
             </executions>
           </plugin>
-          <plugin>
-            <groupId>org.vafer</groupId>
-            <artifactId>jdeb</artifactId>
-            <version>1.15</version>
-            <executions>
-              <execution>
-                <id>debian-package</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>jdeb</goal>
-                </goals>
-                <configuration>
-                  <skipPOMs>false</skipPOMs>
-                  <attach>false</attach>
-                  <changesEnabled>false</changesEnabled>
-                  <controlDir>${project.basedir}/debian</controlDir>
-                  <deb>${project.build.directory}/balsa_[[version]]_${debian.architecture}.deb</deb>
-                  <dataSet>
-                    <data>
-                      <type>archive</type>
-                      <src>${project.build.directory}/${project.build.finalName}.tar.gz</src>
-                      <includes>*/bin/**,*/lib/**</includes>
-                      <mapper>
-                        <type>perm</type>
-                        <strip>1</strip>
-                        <prefix>/opt/balsa</prefix>
-                      </mapper>
-                    </data>
-                    <data>
-                      <type>archive</type>
-                      <src>${project.build.directory}/java.tar</src>
-                      <mapper>
-                        <type>perm</type>
-                        <prefix>/opt/balsa</prefix>
-                      </mapper>
-                    </data>
-                    <data>
-                      <type>link</type>
-                      <linkName>/usr/bin/balsa</linkName>
-                      <linkTarget>/opt/balsa/bin/balsa</linkTarget>
-                    </data>
-                    <data>
-                      <type>file</type>
-                      <src>${project.basedir}/../systemd/balsa.service</src>
-                      <dst>/usr/lib/systemd/system/balsa.service</dst>
-                    </data>
-                    <data>
-                      <type>file</type>
-                      <src>${project.basedir}/../../LICENSE</src>
-                      <dst>/usr/share/doc/balsa/copyright</dst>
-                    </data>
-                    <data>
-                      <type>file</type>
-                      <src>${project.basedir}/../../config.toml.example</src>
-                      <dst>/etc/balsa/config.toml</dst>
-                      <conffile>true</conffile>
-                    </data>
-                    <data>
-                      <type>file</type>
-                      <src>${project.basedir}/../systemd/balsa.default</src>
-                      <dst>/etc/default/balsa</dst>
-                      <conffile>true</conffile>
-                    </data>
-                  </dataSet>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <id>arm64</id>
-      <activation>
-        <os>
-          <arch>aarch64</arch>
-        </os>
-      </activation>
-      <properties>
-        <debian.architecture>arm64</debian.architecture>
-      </properties>
     </profile>
   </profiles>
 </project>

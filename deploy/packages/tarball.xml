@@ -23,6 +23,10 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>../systemd/balsa.service</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>README.md</source>
       <fileMode>0644</fileMode>
     </file>

@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-client</artifactId>
+  <name>${project.artifactId}</name>
   <description>The Java client, with its libraries relocated.</description>
 
   <properties>

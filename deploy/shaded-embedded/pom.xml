@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-embedded</artifactId>
+  <name>${project.artifactId}</name>
   <description>A member embedded in a Java application, with its libraries relocated.</description>
 
   <properties>

@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-raft</artifactId>
+  <name>${project.artifactId}</name>
   <description>The Raft library, with its libraries relocated.</description>
 
   <properties>

@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-adapters</artifactId>
+  <name>${project.artifactId}</name>
   <description>The Java client for Micrometer, ShedLock and Vert.x.</description>
 
   <properties>

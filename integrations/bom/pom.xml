@@ -13,6 +13,22 @@
   <packaging>pom</packaging>
   <name>balsa-bom</name>
   <description>One version for all parts of Balsa.</description>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0</url>
+    </license>
+  </licenses>
+  <url>https://example.org/balsa</url>
+  <developers>
+    <developer>
+      <name>The Balsa authors</name>
+    </developer>
+  </developers>
+  <scm>
+    <connection>scm:git:https://example.org/balsa</connection>
+    <url>https://example.org/balsa</url>
+  </scm>
 
   <dependencyManagement>
     <dependencies>

@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-junit</artifactId>
+  <name>${project.artifactId}</name>
   <description>A JUnit extension that runs a real cluster, with fault injection.</description>
 
   <properties>

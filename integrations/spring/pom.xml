@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-spring</artifactId>
+  <name>${project.artifactId}</name>
   <description>Locks for Spring Integration, and a starter for Spring Boot.</description>
 
   <properties>

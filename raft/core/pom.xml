@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-raft-core</artifactId>
+  <name>${project.artifactId}</name>
   <description>The Raft protocol as a pure function of events.</description>
 
   <properties>

@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-raft-log-rocksdb</artifactId>
+  <name>${project.artifactId}</name>
   <description>A member's log in RocksDB.</description>
 
   <properties>

@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-raft-micrometer</artifactId>
+  <name>${project.artifactId}</name>
   <description>The metrics of members and hosts for Micrometer.</description>
 
   <properties>

@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-raft-unshaded</artifactId>
+  <name>${project.artifactId}</name>
   <description>The Raft library, on the application's own Netty and protobuf. Prefer balsa-raft.</description>
 
   <properties>

@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-raft-testkit</artifactId>
+  <name>${project.artifactId}</name>
   <description>Simulates whole groups, and tests that stores and transports keep their contracts.</description>
 
   <properties>

@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-tls</artifactId>
+  <name>${project.artifactId}</name>
   <description>Certificates and keys from files, reloaded when they change.</description>
 
   <properties>

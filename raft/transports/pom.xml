@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-raft-transports</artifactId>
+  <name>${project.artifactId}</name>
   <description>Carries messages between members over gRPC or HTTP/1.1.</description>
 
   <properties>

@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-api</artifactId>
+  <name>${project.artifactId}</name>
   <description>Balsa's gRPC contracts and the stubs generated from them.</description>
 
   <properties>

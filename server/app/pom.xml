@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-app</artifactId>
+  <name>${project.artifactId}</name>
   <description>Configuration, client APIs and the wiring of a member.</description>
 
   <properties>

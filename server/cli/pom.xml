@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-cli</artifactId>
+  <name>${project.artifactId}</name>
   <description>The command line: balsa.</description>
 
   <properties>

@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-embedded-unshaded</artifactId>
+  <name>${project.artifactId}</name>
   <description>A member embedded in a Java application, on the application's own libraries. Prefer balsa-embedded.</description>
 
   <properties>

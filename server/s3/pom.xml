@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-s3</artifactId>
+  <name>${project.artifactId}</name>
   <description>Keeps continuous backups in S3, or in a compatible object store.</description>
 
   <dependencies>

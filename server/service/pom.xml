@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-service</artifactId>
+  <name>${project.artifactId}</name>
   <description>All that a member decides, on the clocks, threads and disks that it is given.</description>
 
   <properties>

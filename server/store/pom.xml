@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-store</artifactId>
+  <name>${project.artifactId}</name>
   <description>The replicated key-value store: an ordered map with revisions.</description>
 
   <dependencies>

@@ -10,6 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-server-testkit</artifactId>
+  <name>${project.artifactId}</name>
   <description>Clusters for tests: real members, or simulated ones with faults drawn from a seed.</description>
 
   <properties>

@@ -41,7 +41,7 @@ begin_nodes() {
   printf 'Using Kubernetes %s, with data and logs in %s\n' "$(kubeadm version --output short)" "$work_dir"
   # What the container image has: a program of this name, and default settings that the flags must override.
   # shellcheck disable=SC2046
-  export $(grep -o 'BALSA_[A-Z_]*=[^ ]*' "$repository/deploy/Dockerfile")
+  export $(grep -o 'BALSA_[A-Z_]*=[^"]*' "$repository/deploy/image/config.json")
   mkdir bin
   printf '#!/bin/sh\nexec %s "$@"\n' "${ETCD:-"$balsa etcd"}" >bin/etcd
   chmod +x bin/etcd

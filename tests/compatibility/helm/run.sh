@@ -16,11 +16,11 @@ chart=$repository/deploy/helm/balsa
 headless='balsa-headless.default.svc.cluster.local'
 
 build_image() {
-  (cd "$repository" && mvn -B -ntp -q package -DskipTests -DskipChecks -pl server/cli -am)
-  "${podman[@]}" image exists localhost/balsa-jdk:25 || "$repository/deploy/base-image.sh"
-  "${podman[@]}" build --quiet --isolation chroot --format docker --file "$repository/deploy/Dockerfile" --tag balsa:local \
-    --build-arg JDK_IMAGE=localhost/balsa-jdk:25 --build-arg BASE_IMAGE=localhost/balsa-base:local \
-    --build-arg JARS=server/cli/target/unchecked "$repository"
+  local built=$repository/deploy/packages/target/unchecked
+  (cd "$repository" && mvn -B -ntp -q package -Psbom -Dmaven.test.skip -DskipChecks -pl deploy/packages -am)
+  "$repository/deploy/packages/build.sh" "$built" "$built/packages"
+  "${podman[@]}" load --quiet --input "$built"/packages/balsa-*.oci.tar
+  "${podman[@]}" build --quiet --isolation chroot --format docker --tag balsa:local "$repository/deploy/image"
 }
 
 # --- the client

@@ -21,32 +21,25 @@ class ContainerImageTest {
     void exposesItsPortsAndKeepsItsDataInAVolume() throws Exception {
         var member = IMAGE.member(Map.of());
 
-        assertThat(IMAGE.ports())
-                .containsExactly(member.clientListen().port(), member.node().listen().port());
-        assertThat(IMAGE.instruction("VOLUME")).isEqualTo(member.node().dataDirectory().toString());
-        assertThat(IMAGE.instruction("USER")).doesNotContain("root").isNotEqualTo("0");
+        assertThat(IMAGE.config().at("ExposedPorts").texts())
+                .containsOnlyKeys(
+                        member.clientListen().port() + "/tcp",
+                        member.node().listen().port() + "/tcp");
+        assertThat(IMAGE.config().at("Volumes").texts())
+                .containsOnlyKeys(member.node().dataDirectory().toString());
+        assertThat(IMAGE.config().at("User").text()).isEqualTo("10001:10001");
     }
 
+    /// `deploy/packages/check.sh` runs the image.
     @Test
-    void copiesItsEntrypointAndHealthCheck() throws Exception {
-        for (var name : new String[] {"launcher/balsa", "launcher/train", "image/healthy"}) {
-            assertThat(IMAGE.dockerfile()).contains("deploy/" + name);
-            assertThat(Files.isExecutable(YamlNode.DEPLOY.resolve(name))).isTrue();
-        }
-        assertThat(IMAGE.instruction("ENTRYPOINT")).contains("/opt/balsa/bin/balsa");
-        assertThat(IMAGE.instruction("HEALTHCHECK")).contains("/opt/balsa/bin/healthy");
+    void hasAHealthCheck() throws Exception {
+        assertThat(Files.readString(YamlNode.DEPLOY.resolve("image/Dockerfile")))
+                .containsPattern("USER 10001:10001\nHEALTHCHECK .*/opt/balsa/bin/healthy");
         assertThat(OpenApiRoutes.all()).contains("/livez");
         // The probe uses a plaintext port inside the container, even if clients need certificates.
         var member = IMAGE.member(Map.of());
         assertThat(member.listenUrls(Purpose.METRICS))
                 .containsExactly(ListenUrl.parse("http://127.0.0.1:2381"));
-    }
-
-    /// A pod's `command` replaces the entrypoint. `LauncherIT` checks what the link does.
-    @Test
-    void hasTheCommandThatKubeadmRuns() {
-        assertThat(IMAGE.dockerfile()).contains("ln -s balsa /opt/balsa/bin/etcd");
-        assertThat(IMAGE.instruction("ENV")).startsWith("PATH=/opt/balsa/bin:");
     }
 
     @Test
