@@ -131,12 +131,21 @@ public final class MemberProcess {
 
     /// Runs `balsa serve`. The member exits with this JVM, which holds its standard input.
     public void start() throws IOException {
-        var serve = new ArrayList<>(command);
-        serve.addAll(List.of("serve", "--exit-on-stdin-eof"));
-        serve.add("--set=node.listen_addr=" + peerAddress());
-        serve.add("--set=http.listen_addr=" + clientAddress());
-        settings.forEach((key, value) -> serve.add("--set=%s=%s".formatted(key, value)));
-        start(serve);
+        start(configured("serve", "--exit-on-stdin-eof"));
+    }
+
+    /// Runs another command of `balsa` with this member's settings, to its end.
+    public void run(String... arguments) throws IOException {
+        ShellCommand.run(configured(arguments));
+    }
+
+    private List<String> configured(String... arguments) {
+        var words = new ArrayList<>(command);
+        words.addAll(List.of(arguments));
+        words.add("--set=node.listen_addr=" + peerAddress());
+        words.add("--set=http.listen_addr=" + clientAddress());
+        settings.forEach((key, value) -> words.add("--set=%s=%s".formatted(key, value)));
+        return words;
     }
 
     /// Runs any command as this member. Its output is appended to the log.

@@ -1,5 +1,7 @@
 package io.balsa.scenarios.chaos;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.balsa.client.BalsaClient;
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
@@ -7,11 +9,13 @@ import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
 import io.balsa.client.KeyRange;
 import io.balsa.client.admin.Admin;
+import io.balsa.client.admin.ClusterHealth;
 import io.balsa.client.admin.Member;
 import io.balsa.client.admin.MemberAddress;
 import io.balsa.client.admin.MemberStatus;
 import io.balsa.client.admin.MemberStatus.Role;
 import io.balsa.client.admin.Promotion;
+import io.balsa.client.users.Permission;
 import io.balsa.scenarios.Cluster;
 import io.balsa.scenarios.MemberProcess;
 import io.balsa.scenarios.Polling;
@@ -25,7 +29,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /// Adds networks, disks and member replacement to a [Cluster]. Each member runs in a [MemberSlot],
 /// and all numbers here identify slots.
@@ -36,6 +40,7 @@ final class ChaosCluster {
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration BACKUP_RETENTION = Duration.ofMinutes(5);
     private static final String PROBE = "probe";
 
     private final Cluster cluster;
@@ -47,28 +52,123 @@ final class ChaosCluster {
     private final TreeMap<Integer, Integer> lost = new TreeMap<>();
 
     private final List<MemberProcess> initialMembers;
+    private final TreeMap<Integer, BalsaClient> singleRoots = new TreeMap<>();
     private final BalsaClient everywhere;
+    private final BalsaClient root;
+    private final Credentials credentials;
+    private final List<String> balsa;
     private int lastId;
 
     /// Starts `size` voters in `cluster`, which releases all resources after the test.
-    ChaosCluster(Cluster cluster, int size) throws IOException {
+    ///
+    /// @param balsa the command of their build
+    ChaosCluster(Cluster cluster, int size, List<String> balsa) throws Exception {
         this.cluster = cluster;
+        this.balsa = balsa;
         networks = NetworkNamespaces.of(size);
         cluster.closeAfterTest(networks);
+        credentials =
+                Credentials.create(
+                        cluster.directory(),
+                        balsa,
+                        IntStream.rangeClosed(1, size).mapToObj(networks::address).toList());
         cluster.start(
-                size, member -> slots.put(member.id(), new MemberSlot(cluster, member, networks)));
+                size,
+                member -> {
+                    var number = member.id();
+                    slots.put(
+                            number,
+                            new MemberSlot(
+                                    cluster,
+                                    member,
+                                    networks,
+                                    balsa,
+                                    each -> withBackup(credentials.secure(each, number))));
+                });
         initialMembers = cluster.members();
         lastId = size;
-        slots.forEach((number, slot) -> single.put(number, client(Stream.of(slot))));
-        everywhere = client(slots.values().stream());
+        var user = Credentials.APPLICATION.user();
+        slots.forEach((number, slot) -> {
+            var endpoint = slot.process().clientAddress();
+            single.put(
+                    number,
+                    client(credentials.of(user, endpoint).withLogin(Credentials.APPLICATION)));
+            singleRoots.put(number, client(credentials.of("root", endpoint)));
+        });
+        var endpoints =
+                slots.values().stream()
+                        .map(slot -> slot.process().clientAddress())
+                        .toArray(String[]::new);
+        everywhere = client(credentials.of(user, endpoints));
+        root = client(credentials.of("root", endpoints));
     }
 
-    private BalsaClient client(Stream<MemberSlot> slots) {
-        var endpoints = slots.map(slot -> slot.process().clientAddress()).toArray(String[]::new);
-        var client =
-                BalsaClient.of(ClientOptions.of(endpoints).withAttemptTimeout(ATTEMPT_TIMEOUT));
+    private MemberProcess withBackup(MemberProcess member) {
+        return member.set("backup.url", cluster.directory().resolve("backup"))
+                .set("backup.key_file", credentials.backupKey())
+                .set("backup.retention_secs", BACKUP_RETENTION.toSeconds());
+    }
+
+    private BalsaClient client(ClientOptions options) {
+        var client = BalsaClient.of(options.withAttemptTimeout(ATTEMPT_TIMEOUT));
         cluster.closeAfterTest(client);
         return client;
+    }
+
+    /// Adds the user of [#everywhere], which has a certificate, and of [#only], which logs in.
+    void addUser() {
+        var users = root.users().withTimeout(RECOVERY_TIMEOUT);
+        var name = Credentials.APPLICATION.user();
+        users.add(Credentials.APPLICATION);
+        users.addRole(name);
+        users.grant(name, Permission.Type.READWRITE, KeyRange.ALL);
+        users.grantRole(name, name);
+    }
+
+    /// Waits until the backup has a revision, restores it on a new member, and returns its client.
+    BalsaClient restoreBackup(long revision) throws Exception {
+        Polling.untilTrue(
+                "the backup has revision " + revision,
+                RECOVERY_TIMEOUT,
+                () ->
+                        health().flatMap(ClusterHealth::backup)
+                                .filter(backup -> backup.revision() >= revision)
+                                .isPresent());
+        var member =
+                credentials
+                        .secure(cluster.add(++lastId), 1)
+                        .useCommand(balsa)
+                        .set("cluster.bootstrap", true);
+        member.run(
+                "restore",
+                "" + cluster.directory().resolve("backup"),
+                "--key-file=" + credentials.backupKey());
+        member.start();
+        return client(credentials.of(Credentials.APPLICATION.user(), member.clientAddress()));
+    }
+
+    private Optional<ClusterHealth> health() {
+        try {
+            return leader().map(leader ->
+                    root(leader)
+                            .admin()
+                            .withTimeout(STATUS_TIMEOUT)
+                            .health(Endpoint.parse(process(leader).clientAddress())));
+        } catch (CallFailure _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Shuts a member down as an operator would, starts it, and waits for the cluster.
+    void restart(int member) throws Exception {
+        assertThat(process(member).terminate()).as("the exit code of member %d", member).isZero();
+        start(member);
+        recover();
+    }
+
+    /// A client of one member only, with all permissions.
+    BalsaClient root(int member) {
+        return existing(singleRoots, member);
     }
 
     SortedSet<Integer> members() {
@@ -82,7 +182,7 @@ final class ChaosCluster {
 
     /// An admin client whose calls succeed or fail within a few seconds.
     Admin admin() {
-        return everywhere().admin().withTimeout(CHANGE_TIMEOUT);
+        return root.admin().withTimeout(CHANGE_TIMEOUT);
     }
 
     /// A client of one member only.
@@ -104,7 +204,7 @@ final class ChaosCluster {
     Optional<MemberStatus> status(int member) {
         try {
             var endpoint = Endpoint.parse(process(member).clientAddress());
-            return Optional.of(only(member).admin().withTimeout(STATUS_TIMEOUT).status(endpoint));
+            return Optional.of(root(member).admin().withTimeout(STATUS_TIMEOUT).status(endpoint));
         } catch (CallFailure _) {
             return Optional.empty();
         }
@@ -138,7 +238,8 @@ final class ChaosCluster {
                         .map(now -> now.members().stream().filter(Member::isVoter).count())
                         .orElse(0L);
         var isStable = membership.map(now -> !now.isJoint()).orElse(false);
-        return isStable && voters > 2 && lost.isEmpty();
+        var isRedundant = health().filter(now -> now.failuresTolerated() > 0).isPresent();
+        return isStable && voters > 2 && lost.isEmpty() && isRedundant;
     }
 
     /// Starts a member, if it is down and has its disk.
@@ -148,11 +249,17 @@ final class ChaosCluster {
         }
     }
 
+    void healDisks() throws IOException {
+        for (var slot : slots.values()) {
+            slot.healDisk();
+        }
+    }
+
     /// Ends all faults, and starts all members except those that must be replaced.
     void restore() throws IOException, InterruptedException {
         networks.heal();
+        healDisks();
         for (var slot : slots.values()) {
-            slot.freeDisk();
             slot.process().resume();
         }
         for (var member : members()) {
@@ -186,7 +293,7 @@ final class ChaosCluster {
                 "a put is accepted, or the history has filled a disk",
                 RECOVERY_TIMEOUT,
                 () -> putFailure().map(this::isCausedByHistory).orElse(true));
-        var keys = everywhere.keys();
+        var keys = root.keys();
         if (putFailure().filter(this::isCausedByHistory).isPresent()) {
             retry(
                     "the history is compacted",
@@ -200,7 +307,7 @@ final class ChaosCluster {
     Optional<FailureReason> putFailure() {
         requireAllRunning();
         try {
-            everywhere.keys().put(PROBE, "");
+            root.keys().put(PROBE, "");
             return Optional.empty();
         } catch (CallFailure failure) {
             return Optional.of(failure.reason());
@@ -213,7 +320,7 @@ final class ChaosCluster {
                 && slots.values().stream().anyMatch(MemberSlot::isShortOfSpace);
     }
 
-    private void retry(String what, Runnable change) throws Exception {
+    void retry(String what, Runnable change) throws Exception {
         Polling.untilTrue(
                 what,
                 RECOVERY_TIMEOUT,

@@ -16,6 +16,8 @@ record FaultPlan(long seed, List<Step> steps) {
     private static final int HOLD_MILLIS_MIN = 800;
     private static final int HOLD_MILLIS_MAX = 5_000;
     private static final int RESTARTS_MAX = 6;
+    private static final List<String> SUBDIRECTORIES =
+            List.of("log", "snapshots", "revisions", "recovery");
 
     /// The percentage of steps with two faults at the same time.
     private static final int TWICE_PERCENT = 30;
@@ -34,7 +36,13 @@ record FaultPlan(long seed, List<Step> steps) {
         CHANGE_VOTERS,
         TRANSFER_LEADERSHIP,
         THROTTLE,
-        LOSE_DISK
+        LOSE_DISK,
+        POWER_CUT,
+        POWER_CUT_OF_ALL,
+        STALLED_DISK,
+        ROTTEN_VALUE,
+        ROTTEN_FILE,
+        ROLLING_RESTART
     }
 
     /// A quiet period, then these faults, which last for `hold`.
@@ -88,12 +96,12 @@ record FaultPlan(long seed, List<Step> steps) {
                     Duration.ofMillis(random.nextInt(HOLD_MILLIS_MIN, HOLD_MILLIS_MAX)));
         }
 
-        /// A lost disk must not be combined with another lost one or with a change of the voters,
-        /// because the majority could be lost.
+        /// A loss of data must not be combined with another or with a change of the voters, because
+        /// the majority could be lost. An operator restarts only a healthy cluster.
         private static boolean isSurvivable(Kind first, Kind second) {
-            var kinds = EnumSet.of(first, second);
-            return !kinds.contains(Kind.LOSE_DISK)
-                    || (kinds.size() == 2 && !kinds.contains(Kind.CHANGE_VOTERS));
+            var risky = EnumSet.of(Kind.LOSE_DISK, Kind.ROTTEN_FILE, Kind.CHANGE_VOTERS);
+            return !(risky.contains(first) && risky.contains(second))
+                    && !EnumSet.of(first, second).contains(Kind.ROLLING_RESTART);
         }
 
         private Fault fault(Kind kind) {
@@ -113,6 +121,15 @@ record FaultPlan(long seed, List<Step> steps) {
                 case TRANSFER_LEADERSHIP -> new Fault.TransferLeadership();
                 case THROTTLE -> new Fault.Throttle(victim());
                 case LOSE_DISK -> new Fault.LoseDisk(victim());
+                case POWER_CUT -> new Fault.PowerCut(victim());
+                case POWER_CUT_OF_ALL -> new Fault.PowerCutOfAll();
+                case STALLED_DISK -> new Fault.StalledDisk(victim());
+                case ROTTEN_VALUE -> new Fault.RottenValue(victim());
+                case ROTTEN_FILE ->
+                        new Fault.RottenFile(
+                                victim(),
+                                SUBDIRECTORIES.get(random.nextInt(SUBDIRECTORIES.size())));
+                case ROLLING_RESTART -> new Fault.RollingRestart();
             };
         }
 

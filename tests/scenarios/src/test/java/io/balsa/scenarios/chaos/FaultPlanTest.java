@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 class FaultPlanTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -36,12 +37,16 @@ class FaultPlanTest {
     void everyKindOfFaultOccurs() {
         for (var members = 3; members <= 5; members += 2) {
             var kinds =
-                    FaultPlan.generate(1, members, MINUTE).steps().stream()
+                    FaultPlan.generate(1, members, MINUTE.multipliedBy(3)).steps().stream()
                             .flatMap(step -> step.faults().stream())
-                            .map(Object::getClass)
+                            .<Class<?>>map(Object::getClass)
                             .collect(toSet());
 
-            assertThat(kinds).hasSize(Fault.class.getPermittedSubclasses().length);
+            assertThat(kinds)
+                    .containsAll(
+                            Stream.of(Fault.class.getDeclaredClasses())
+                                    .filter(Class::isRecord)
+                                    .toList());
         }
     }
 }

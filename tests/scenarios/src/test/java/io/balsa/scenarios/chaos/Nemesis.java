@@ -8,11 +8,14 @@ import io.balsa.scenarios.Polling;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /// Injects the faults of a [FaultPlan], and prints each step.
 final class Nemesis {
@@ -32,42 +35,64 @@ final class Nemesis {
     /// The length of members' logs when their disks became full.
     private final TreeMap<Integer, Integer> full = new TreeMap<>();
 
-    Nemesis(ChaosCluster cluster, ClientWorkload workload) {
+    private final ResourceUse resources = new ResourceUse();
+    private final Iterator<FaultPlan.Step> steps;
+    private final SplittableRandom random;
+
+    Nemesis(ChaosCluster cluster, ClientWorkload workload, long seed) {
         this.cluster = cluster;
         this.workload = workload;
+        steps =
+                FaultPlan.generate(seed, cluster.members().size(), Duration.ofDays(2))
+                        .steps()
+                        .iterator();
+        random = new SplittableRandom(seed);
     }
 
-    /// Runs the plan until it ends or `length` has elapsed. The last step still recovers.
+    /// Takes the next steps of the plan until `length` has elapsed. The last step still recovers.
     ///
-    /// @return the number of steps
+    /// @param isWanted other faults are left out
     /// @throws AssertionError if the cluster does not recover from a step, or a member exits
-    int execute(FaultPlan plan, Duration length) throws Exception {
-        var steps = 0;
-        for (var step : plan.steps()) {
-            if (elapsed().compareTo(length) >= 0) {
-                break;
+    void injectFor(Duration length, Predicate<Fault> isWanted) throws Exception {
+        for (var end = elapsed().plus(length); elapsed().compareTo(end) < 0; ) {
+            var step = steps.next();
+            var faults = step.faults().stream().filter(isWanted).toList();
+            if (!faults.isEmpty()) {
+                take(new FaultPlan.Step(step.quiet(), faults, step.hold()));
             }
-            steps++;
-            sleep(step.quiet());
-            for (var fault : step.faults()) {
-                inject(fault);
-                done.merge(fault.getClass().getSimpleName(), 1, Integer::sum);
-            }
-            sleep(step.hold());
-            awaitFullDisks();
-            cluster.requireAllRunning();
-            workload.flood(false);
-            cluster.restore();
-            print("faults removed");
-            cluster.recover();
-            print("recovered");
         }
-        fillDisksWithHistory();
-        return steps;
+    }
+
+    private void take(FaultPlan.Step step) throws Exception {
+        if (step.faults().stream()
+                .anyMatch(fault ->
+                        fault instanceof Fault.LoseDisk || fault instanceof Fault.RottenFile)) {
+            changeVoters(cluster.members()); // Or else the fault would often be skipped.
+        }
+        sleep(step.quiet());
+        for (var fault : step.faults()) {
+            inject(fault);
+            done.merge(fault.getClass().getSimpleName(), 1, Integer::sum);
+        }
+        sleep(step.hold());
+        awaitFullDisks();
+        cluster.requireAllRunning();
+        workload.flood(false);
+        cluster.restore();
+        print("faults removed");
+        cluster.recover();
+        print("recovered");
+        for (var member : cluster.members()) {
+            resources.sample(cluster.process(member));
+        }
+    }
+
+    ResourceUse resources() {
+        return resources;
     }
 
     /// No member compacts by itself, so a long run gets here during its faults too.
-    private void fillDisksWithHistory() throws Exception {
+    void fillDisksWithHistory() throws Exception {
         print("filling the disks with history");
         workload.flood(true);
         Polling.untilTrue(
@@ -90,7 +115,7 @@ final class Nemesis {
             case Fault.Partition(var side) -> partition(side);
             case Fault.DropInbound(var member) -> dropInbound(resolve(member));
             case Fault.DropOutbound(var member) -> dropOutbound(resolve(member));
-            case Fault.Kill(var member) -> cluster.process(resolve(member)).kill();
+            case Fault.Kill(var member) -> cluster.slot(resolve(member)).kill();
             case Fault.KillAll() -> killAll();
             case Fault.Pause(var member) -> cluster.process(resolve(member)).pause();
             case Fault.FullDisk(var member, var isRestarted) ->
@@ -102,6 +127,14 @@ final class Nemesis {
                     change("TransferLeadership", () -> cluster.admin().transfer());
             case Fault.Throttle(var member) -> cluster.networks().throttle(resolve(member));
             case Fault.LoseDisk(var member) -> loseDisk(resolve(member));
+            case Fault.PowerCut(var member) -> cluster.slot(resolve(member)).cutPower();
+            case Fault.PowerCutOfAll() -> cutAllPower();
+            case Fault.StalledDisk(var member) -> cluster.slot(resolve(member)).stallDisk();
+            case Fault.RottenValue(var member) ->
+                    print("  " + cluster.slot(resolve(member)).flipABit("revisions", random));
+            case Fault.RottenFile(var member, var subdirectory) ->
+                    rot(resolve(member), subdirectory);
+            case Fault.RollingRestart() -> restartEach();
         }
     }
 
@@ -132,9 +165,35 @@ final class Nemesis {
         }
     }
 
-    private void killAll() throws InterruptedException {
+    private void killAll() throws IOException, InterruptedException {
         for (var member : cluster.members()) {
-            cluster.process(member).kill();
+            cluster.slot(member).kill();
+        }
+    }
+
+    private void cutAllPower() throws IOException, InterruptedException {
+        for (var member : cluster.members()) {
+            cluster.process(member).pause();
+        }
+        for (var member : cluster.members()) {
+            cluster.slot(member).cutPower();
+        }
+    }
+
+    private void restartEach() throws Exception {
+        for (var member : cluster.members()) {
+            cluster.restart(member);
+        }
+    }
+
+    /// Only if the others are a majority of the voters, as for a lost disk.
+    private void rot(int member, String subdirectory) throws IOException, InterruptedException {
+        if (cluster.canLoseADisk()) {
+            cluster.slot(member).kill();
+            print("  " + cluster.slot(member).flipABit(subdirectory, random));
+        } else {
+            print("  skipped: too few voters");
+            done.merge("RottenFile skipped", 1, Integer::sum);
         }
     }
 
@@ -148,7 +207,7 @@ final class Nemesis {
         full.put(member, cluster.slot(member).fillDisk());
         workload.flood(true);
         if (isRestarted) {
-            cluster.process(member).kill();
+            cluster.slot(member).kill();
             cluster.start(member);
         }
     }
@@ -187,7 +246,7 @@ final class Nemesis {
         var members = cluster.members().size();
         for (var i = 0; i < restarts; i++) {
             var member = (first - 1 + i) % members + 1;
-            cluster.process(member).kill();
+            cluster.slot(member).kill();
             TimeUnit.MILLISECONDS.sleep(STORM_PAUSE_MILLIS);
             cluster.start(member);
         }

@@ -97,7 +97,8 @@ final class NetworkNamespaces implements AutoCloseable {
 
     /// The beginning of a command that runs in the network of a member.
     List<String> within(int member) {
-        return List.of("ip", "netns", "exec", name(member));
+        // `ip netns exec` would copy all mounts, and keep the other members' disks from unmounting.
+        return List.of("nsenter", "--net=/run/netns/" + name(member));
     }
 
     /// From now on `to` receives nothing from `from`, not even acknowledgements.

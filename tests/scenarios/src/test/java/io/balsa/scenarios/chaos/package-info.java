@@ -1,8 +1,8 @@
 /// Injects faults into a cluster while clients read and write. Each member has its own network
 /// namespace and disk. Members are partitioned, killed, paused and restarted, their disks fill up,
-/// and the set of voters changes.
+/// stall, rot and lose power, and the set of voters changes.
 ///
-/// Start with [FaultPlan], which derives the faults from a seed, and [Nemesis], which injects them
+/// Start with [ChaosRun]. [FaultPlan] derives the faults from a seed, and [Nemesis] injects them
 /// into a [ChaosCluster]. [ClientHistory] records the clients' results, and checks them at the end.
 ///
 /// [HostileApplicationsIT] uses the same networks to test the Java client inside applications.

@@ -1,30 +1,36 @@
 package io.balsa.scenarios.disk;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
 import io.balsa.scenarios.MemberProcess;
 import io.balsa.scenarios.ShellCommand;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /// An ext4 file system in a file, mounted as the data directory of a member.
-final class LoopDisk implements AutoCloseable {
+public final class LoopDisk implements AutoCloseable {
+    /// The ioctl `EXT4_IOC_SHUTDOWN`, which flushes neither data nor the journal.
+    private static final String SHUT_DOWN =
+            "open(F, '<', $ARGV[0]) and ioctl(F, 0x8004587d, $flags = pack('I', 2)) or die $!";
+
     private final Path image;
     private final Path mountPoint;
     private boolean isMounted;
     private volatile boolean isFrozen;
 
-    LoopDisk(Path mountPoint) {
+    public LoopDisk(Path mountPoint) {
         this.mountPoint = mountPoint;
         this.image = mountPoint.resolveSibling("disk.img");
     }
 
     /// Why loop disks cannot be used on this machine; empty if they can.
-    static Optional<String> unavailableReason(Path scratch) {
+    public static Optional<String> unavailableReason(Path scratch) {
         try (var disk = new LoopDisk(scratch.resolve("probe"))) {
             for (var tool : List.of("fsfreeze", "e2fsck", "fallocate", "findmnt")) {
                 ShellCommand.run(List.of("sh", "-c", "command -v " + tool));
@@ -36,7 +42,7 @@ final class LoopDisk implements AutoCloseable {
         }
     }
 
-    void create(int mebibytes) throws IOException {
+    public void create(int mebibytes) throws IOException {
         Files.createDirectories(mountPoint);
         run("truncate -s %dM".formatted(mebibytes), image);
         run("mkfs.ext4 -q -F -m 0 -e remount-ro", image);
@@ -44,21 +50,23 @@ final class LoopDisk implements AutoCloseable {
     }
 
     /// Blocks all writes until [#thaw].
-    void freeze() throws IOException {
-        isFrozen = true;
-        run("fsfreeze --freeze", mountPoint);
+    public void freeze() throws IOException {
+        if (!isFrozen) {
+            isFrozen = true;
+            run("fsfreeze --freeze", mountPoint);
+        }
     }
 
-    void thaw() throws IOException {
+    public void thaw() throws IOException {
         if (isFrozen) {
             isFrozen = false;
             run("fsfreeze --unfreeze", mountPoint);
         }
     }
 
-    void fill() throws IOException {
+    public void fill() throws IOException {
         var zeros = new byte[64 << 10];
-        try (var ballast = Files.newOutputStream(ballast())) {
+        try (var ballast = Files.newOutputStream(ballast(), CREATE, APPEND)) {
             while (true) {
                 ballast.write(zeros);
             }
@@ -79,8 +87,8 @@ final class LoopDisk implements AutoCloseable {
         run("fallocate -l " + (usable - freeBytes), ballast());
     }
 
-    void free() throws IOException {
-        Files.delete(ballast());
+    public void free() throws IOException {
+        Files.deleteIfExists(ballast());
     }
 
     /// Injects a file system error, upon which Linux remounts it read-only.
@@ -91,15 +99,12 @@ final class LoopDisk implements AutoCloseable {
     }
 
     /// Kills the member, and loses all that has not reached the device.
-    void cutPower(MemberProcess member) throws IOException, InterruptedException {
-        var copy = image.resolveSibling("powerless.img");
-        ShellCommand.run(List.of("cp", "--sparse=always", "" + image, "" + copy));
+    public void cutPower(MemberProcess member) throws IOException, InterruptedException {
+        member.pause();
+        ShellCommand.run(List.of("perl", "-e", SHUT_DOWN, "" + mountPoint));
         thaw();
-        if (member.isStarted()) {
-            member.kill();
-        }
+        member.kill();
         run("umount", mountPoint);
-        Files.move(copy, image, StandardCopyOption.REPLACE_EXISTING);
         mount();
     }
 
