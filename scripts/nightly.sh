@@ -31,7 +31,8 @@ mutants         | | tests tests/simulation MutantsTest -Pmutants -Dsim.first=$se
 fuzz            | | tests server/app,tests/simulation "Mutated*Test,Malformed*Test" -Dmutations.seed=$seed -Dmutations.seconds=$((5 * scale))
 model-seeds     | | tests server/store,raft/testkit ChurnTest,ModelTest,CrashPointsTest,SharedLogFaultsTest -Dsim.first=$seed
 exhaustive      | | tests tests/simulation ExhaustiveSoakTest -Psoak -Dsim.first=$seed -Dsim.seeds=$scale
-chaos           | root ip nft mkfs go | chaos -Dchaos.members=5 -Dchaos.seed=$seed -Dchaos.storage=$(pick same mixed) -Dchaos.seconds=$((90 * scale))
+chaos           | root ip nft mkfs go | with_porcupine tests tests/scenarios ChaosIT -Dchaos.members=5 -Dchaos.seed=$seed -Dchaos.storage=$(pick same mixed) -Dchaos.seconds=$((90 * scale))
+upgrade         | root ip nft mkfs go | with_porcupine tests/releases/upgrade.sh -Dchaos.seed=$seed -Dupgrade.seconds=$((10 * scale))
 applications    | root ip nft mkfs | tests tests/scenarios HostileApplicationsIT -Dapplications.seed=$seed -Dapplications.seconds=$((60 * scale))
 differential    | etcd | tests/compatibility/differential/run.sh $((20000 * scale)) $seed
 
@@ -41,7 +42,7 @@ server-bugs     | | tagged "*BugsTest,!PlantedBugs*,!HostBugs*,!StateFilesBugs*,
 storage-bugs    | | tagged StorageBugsTest,RecoveryBugsTest,BackupBugsTest -pl tests/simulation -am
 overload        | | tagged "**/scenarios/overload/*IT,!EveryLimitIT" -pl tests/scenarios -am
 limits          | | tagged EveryLimitIT -pl tests/scenarios -am
-scenarios       | root mkfs | tagged "**/scenarios/**/*,!**/overload/*,!ChaosIT,!HostileApplicationsIT" -pl tests/scenarios -am -Dscenario.transport=$(pick grpc http tcp)
+scenarios       | root mkfs | tagged "**/scenarios/**/*,!**/overload/*,!ChaosIT,!UpgradeIT,!HostileApplicationsIT" -pl tests/scenarios -am -Dscenario.transport=$(pick grpc http tcp)
 slow-tests      | chromium | tagged "*Test,*IT,!*Bugs*Test,!RacesTest,!ShedLockKitIT,!**/scenarios/**/*" -T1 -Dfaults.seed=$seed
 documents       | etcd etcdctl jq | tests tests/scenarios DocumentedCommandsIT -Ddocs.pages=.
 packages        | root dpkg gpg jq unzip xz | deploy/packages/check.sh
@@ -105,11 +106,11 @@ tagged() {
   junit "$@" --fail-at-end -Dgroups=nightly -DexcludedGroups=soak
 }
 
-# chaos [OPTION ...]: runs ChaosIT, and checks its history with porcupine, even if the test failed.
-chaos() {
+# with_porcupine COMMAND ...: checks the history of a chaos test, even if the test failed.
+with_porcupine() {
   local history=$PWD/$logs/chaos-history.jsonl status=0
   rm -f "$history"
-  tests tests/scenarios ChaosIT -Dchaos.history="$history" "$@" || status=1
+  "$@" -Dchaos.history="$history" || status=1
   tests/compatibility/porcupine/run.sh "$history" || status=1
   return "$status"
 }

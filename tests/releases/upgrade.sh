@@ -1,0 +1,57 @@
+#!/usr/bin/env bash
+# Builds the last release and the current commit, and runs UpgradeIT with the two.
+#
+#   tests/releases/upgrade.sh [MAVEN_OPTION ...]
+#
+# The release is the commit with its tag or, until there is one, the commit that has recorded its data. The current
+# commit gets a cluster version that only this test has, and a request that needs it.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+builds=$PWD/target/upgrade
+# shellcheck source=scripts/jdk.sh
+JAVA_HOME=$(. scripts/jdk.sh && find_jdk)
+export JAVA_HOME
+
+# edit CLASS SED_SCRIPT: fails unless that changes the class.
+edit() {
+  local file
+  file=$(git ls-files "*/src/main/*/$1.java")
+  sed -E -i.before "$2" "$file"
+  ! cmp -s "$file" "$file.before" || { echo "upgrade.sh: $1 has changed; adapt the script." >&2 && exit 1; }
+}
+
+add_next_version() {
+  local type=io.balsa.server.service.store.ClusterVersion
+  edit DataDirectory 's/( int VERSION = [0-9]+);/\1 + 1;/'
+  edit AdminService "s/^public final class AdminService .*/& public static volatile $type version;/"
+  edit AdminService 's/_ -> rotateTokenKey\(\)/_ -> Request.of(_ -> version.reach(io.balsa.kv.store.KvStore.VERSION)).map(_ -> RotateTokenKeyResponse.getDefaultInstance())/'
+  edit StartupSequence "s/parts.release\(claim\);/& io.balsa.server.api.admin.AdminService.version = $type.of(member.store(), transport::applicationVersion);/"
+}
+
+# build COMMIT CHANGE: prints the launcher. An earlier run may have built it.
+build() {
+  local home=$builds/$1-$2 source=$builds/source
+  if [ ! -e "$home" ]; then
+    rm -rf "$source"
+    git clone --quiet --no-checkout . "$source"
+    (
+      cd "$source"
+      git checkout --quiet "$1"
+      [ "$2" = unchanged ] || "$2"
+      mvn -B -ntp -q package -Dmaven.test.skip -DskipChecks -pl deploy/packages -am
+      mkdir unpacked
+      tar -xzf deploy/packages/target/unchecked/balsa-*.tar.gz -C unpacked --strip-components 1
+    ) >&2
+    mv "$source/unpacked" "$home"
+  fi
+  echo "$home/bin/balsa"
+}
+
+shopt -s inherit_errexit
+version=$(find tests/releases -mindepth 1 -maxdepth 1 -type d -printf '%f\n' | sort -V | tail -1)
+release=$(git rev-parse --quiet --verify "v$version^{commit}" || git log -1 --format=%H -- "tests/releases/$version/data")
+echo "From $version, commit $release"
+old=$(build "$release" unchanged)
+new=$(build "$(git rev-parse HEAD)" add_next_version)
+exec mvn -B -ntp test -DskipChecks -pl tests/scenarios -am -DexcludedGroups=none -Dtest=UpgradeIT \
+  -Dsurefire.failIfNoSpecifiedTests=false -Dupgrade.from="$old" -Dupgrade.to="$new" "$@"
