@@ -10,10 +10,19 @@ permissions:
 
 jobs:
   nightly:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 300
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {os: ubuntu-24.04, name: amd64, suites: ""}
+          # What its weaker memory order and its native libraries may affect.
+          - {os: ubuntu-24.04-arm, name: arm64, suites: races chaos upgrade scenarios slow-tests tls packages}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 350
     steps:
       - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # The suite `upgrade` builds the last release.
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
@@ -27,9 +36,9 @@ jobs:
           cache: false
       - uses: mamba-org/setup-micromamba@v2
       # Root installs packages, and creates namespaces and mounts. A suite that cannot run fails the job.
-      - run: sudo --preserve-env env "PATH=$PATH" "JAVA17_HOME=$JAVA_HOME_17_X64" scripts/nightly.sh
+      - run: sudo --preserve-env env "PATH=$PATH" "JAVA17_HOME=$JAVA_HOME_17_X64" scripts/nightly.sh ${{ matrix.suites }}
       - if: always()
         uses: actions/upload-artifact@v4
         with:
-          name: nightly-logs
+          name: nightly-logs-${{ matrix.name }}
           path: target/nightly
