@@ -15,7 +15,7 @@ public final class RocksLibrary {
 
     private RocksLibrary() {}
 
-    /// Loads the library. Call this before using any other class of this package. Idempotent and
+    /// Loads the library. Call this before using RocksDB in any other way. Idempotent and
     /// thread-safe.
     ///
     /// The native code is extracted below `ROCKSDB_SHAREDLIB_DIR`, or else the temporary directory,

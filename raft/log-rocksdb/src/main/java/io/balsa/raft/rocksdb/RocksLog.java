@@ -22,6 +22,7 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
@@ -49,6 +50,15 @@ public final class RocksLog implements LogStore {
     private volatile LogState state;
     private boolean isClosed;
     private @Nullable Throwable failure;
+
+    /// Opens a log, for [io.balsa.raft.RaftMemberBuilder#log]. It loads RocksDB if necessary.
+    ///
+    /// @param directory created if necessary, and used by this log alone
+    /// @throws CorruptLogException when entries are missing or corrupt
+    public static LogStore open(Path directory) throws IOException {
+        RocksLibrary.load();
+        return new RocksLogFiles(directory).open();
+    }
 
     /// Takes ownership of `database`.
     ///

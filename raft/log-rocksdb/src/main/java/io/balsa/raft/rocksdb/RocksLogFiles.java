@@ -18,7 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
-/// The files of a [RocksLog].
+/// The files of a [RocksLog], for the server. This class is not a part of the API.
 ///
 ///     database          the log
 ///     database.new      one that is being created

@@ -15,7 +15,7 @@ class RocksLogTest extends LogStoreContract {
     @Override
     protected LogStore open() throws IOException {
         RocksLibrary.load();
-        return new CheckedLogStore(new RocksLogFiles(directory).open());
+        return new CheckedLogStore(RocksLog.open(directory));
     }
 
     @Override
