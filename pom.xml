@@ -119,6 +119,9 @@
     <archunit.version>1.5.0</archunit.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <buf.architecture>x86_64</buf.architecture>
+    <buf.platform>linux-${buf.architecture}</buf.platform>
+    <buf.version>1.61.0</buf.version>
     <errorprone.version>2.50.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <grpc.version>1.83.1</grpc.version>
@@ -149,6 +152,7 @@
     <rocksdb.version>11.8.1</rocksdb.version>
     <shedlock.version>7.9.0</shedlock.version>
     <shedlock-tests.version>6.6.1</shedlock-tests.version>
+    <sigtest.version>2.6</sigtest.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <spring-boot.version>4.2.0</spring-boot.version>
@@ -417,6 +421,11 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>jakarta.tck</groupId>
+        <artifactId>sigtest-maven-plugin</artifactId>
+        <version>${sigtest.version}</version>
       </dependency>
       <dependency>
         <groupId>io.etcd</groupId>
@@ -941,6 +950,32 @@
       </modules>
     </profile>
     <profile>
+      <id>arm64</id>
+      <activation>
+        <os>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <buf.architecture>aarch_64</buf.architecture>
+      </properties>
+    </profile>
+
+    <!-- Only RocksDB's jar for all platforms has this one. -->
+    <profile>
+      <id>linux-arm64</id>
+      <activation>
+        <os>
+          <name>linux</name>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <rocksdb.platform />
+      </properties>
+    </profile>
+
+    <profile>
       <id>windows</id>
       <activation>
         <os>
@@ -948,6 +983,7 @@
         </os>
       </activation>
       <properties>
+        <buf.platform>windows-x86_64</buf.platform>
         <rocksdb.platform>win64</rocksdb.platform>
       </properties>
     </profile>
@@ -959,6 +995,7 @@
         </os>
       </activation>
       <properties>
+        <buf.platform>osx-${buf.architecture}</buf.platform>
         <rocksdb.platform>osx</rocksdb.platform>
       </properties>
     </profile>

@@ -78,6 +78,7 @@ nav:
       - ARCHITECTURE.md
       - docs/internals/testing.md
       - docs/internals/simulation.md
+      - docs/internals/formats.md
       - docs/internals/log-format.md
       - docs/internals/shared-log.md
       - docs/internals/snapshot-format.md

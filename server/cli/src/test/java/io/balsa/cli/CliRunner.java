@@ -1,5 +1,7 @@
 package io.balsa.cli;
 
+import picocli.CommandLine;
+
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
@@ -16,6 +18,11 @@ public final class CliRunner {
     public static int runInto(Writer reader, String... arguments) {
         var line = Main.commandLine(List.of(arguments)).setOut(new PrintWriter(reader));
         return Main.execute(line, List.of(arguments));
+    }
+
+    /// The model of all commands.
+    public static CommandLine commandLine() {
+        return Main.commandLine();
     }
 
     public static Outcome run(String... arguments) {
