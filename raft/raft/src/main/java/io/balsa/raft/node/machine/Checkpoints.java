@@ -65,6 +65,7 @@ import java.util.stream.Stream;
 /// **Threads.** The apply lane opens the state and makes checkpoints, the snapshot lane stores
 /// them, and the transfer lane sends and receives. The lock guards the sets of blobs in use.
 final class Checkpoints implements StateFiles.Owner, StateFiles {
+    private static final int VERSION = 1;
     private static final int DIGEST_BYTES = 20;
     private static final Pattern BLOB = Pattern.compile("[0-9a-f]{40}");
     private static final String PARTIAL = ".partial";
@@ -240,6 +241,7 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
             }
             FileDisk.createDirectory(blobs.toAbsolutePath());
             var out = new DataOutputStream(content);
+            out.writeByte(VERSION);
             out.writeInt(files.size());
             for (var file : files) {
                 var path =
@@ -449,6 +451,12 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
 
     private static List<Item> readItems(InputStream content) throws IOException {
         var in = new DataInputStream(content);
+        var version = in.readUnsignedByte();
+        if (version != VERSION) {
+            throw new IOException(
+                    "the snapshot has format version %d: use a newer version of Balsa"
+                            .formatted(version));
+        }
         var items = new ArrayList<Item>();
         for (var left = in.readInt(); left > 0; left--) {
             items.add(new Item(in.readUTF(), new File(in.readUTF(), in.readLong())));

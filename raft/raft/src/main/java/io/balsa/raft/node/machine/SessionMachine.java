@@ -36,7 +36,9 @@ import java.util.UUID;
 ///
 /// An index is the [SessionTable]'s revision. Half of the memory is for sessions, half for results.
 final class SessionMachine<R> implements ForwardingMachine<R> {
+    /// Its last byte is the version of the format.
     private static final long MAGIC = 0xB415_A5E5_5104_E001L;
+
     private static final int ENVELOPE_BYTES = 6 * Long.BYTES;
 
     /// In the envelope of a command without an id.
@@ -116,7 +118,19 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
     }
 
     private static boolean isEnvelope(ByteBuffer command) {
-        return command.remaining() >= ENVELOPE_BYTES && command.duplicate().getLong() == MAGIC;
+        return command.remaining() >= ENVELOPE_BYTES && isMagic(command.duplicate().getLong());
+    }
+
+    private static boolean isMagic(long start) {
+        return start >>> Byte.SIZE == MAGIC >>> Byte.SIZE;
+    }
+
+    private static void checkVersion(long start) {
+        if (start != MAGIC) {
+            throw new IllegalStateException(
+                    "the sessions have format version %d: use a newer version of Balsa"
+                            .formatted(start & 0xFF));
+        }
     }
 
     /// Evictions must not depend on where a batch ends.
@@ -130,7 +144,7 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
         if (!isEnvelope(command)) {
             return machine.apply(id, command);
         }
-        command.position(command.position() + Long.BYTES);
+        checkVersion(command.getLong());
         var request =
                 new Request(
                         new UUID(command.getLong(), command.getLong()),
@@ -283,10 +297,11 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
     /// Consumes nothing of a snapshot without sessions.
     private static SessionTable<UUID, Result> read(PushbackInputStream content) throws IOException {
         var start = content.readNBytes(Long.BYTES);
-        if (start.length < Long.BYTES || ByteBuffer.wrap(start).getLong() != MAGIC) {
+        if (start.length < Long.BYTES || !isMagic(ByteBuffer.wrap(start).getLong())) {
             content.unread(start);
             return new SessionTable<>("", new Measure());
         }
+        checkVersion(ByteBuffer.wrap(start).getLong());
         var in = new DataInputStream(content);
         var evicted = new SessionState.Evicted(in.readLong(), false);
         var sessions = new ArrayList<SessionState.Saved<UUID, Result>>();
