@@ -35,6 +35,7 @@ final class ChangeFormat {
     static final int IS_LAST = 4;
 
     static final int IS_GAP = 8;
+    static final int FLAGS = IS_PUT | HAS_PREVIOUS | IS_LAST | IS_GAP;
 
     /// Enough of a record to tell its size.
     static final int PREFIX_BYTES_MAX = HEADER_BYTES + 1 + 3 * VersionFormat.NUMBER_BYTES_MAX;

@@ -74,7 +74,9 @@ final class ChangeReader {
         } catch (BufferUnderflowException | IllegalArgumentException malformed) {
             throw new CorruptFileException("a record is malformed", malformed);
         }
-        if (valueSize > available - length) {
+        if ((flags & ~ChangeFormat.FLAGS) != 0) {
+            throw new IOException("a record has an unknown flag: use a newer version of Balsa");
+        } else if (valueSize > available - length) {
             return false;
         }
         start = end;
