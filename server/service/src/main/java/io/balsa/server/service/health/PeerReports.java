@@ -7,6 +7,7 @@ import io.balsa.raft.RaftState;
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.time.ClusterClock;
+import io.balsa.wire.v1.ClusterHealth.Member.State;
 import io.balsa.wire.v1.HealthReport;
 
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,12 @@ public final class PeerReports implements ClusterClock.Peers {
             long ageNanos,
             long disconnectedNanosAgo,
             OptionalLong clockOffsetMillis) {
+        Known {
+            if (report.getState() == State.UNRECOGNIZED) { // Of a newer member.
+                report = report.toBuilder().clearState().build();
+            }
+        }
+
         static Known ofSelf(HealthReport report) {
             return new Known(report, 0, Long.MAX_VALUE, OptionalLong.of(0));
         }
