@@ -7,7 +7,6 @@ import io.balsa.raft.log.disk.GrowingFile;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.transport.Identity;
-import io.balsa.server.service.membership.PeerUrls;
 import io.balsa.wire.v1.JoinResponse;
 
 import java.io.IOException;
@@ -25,7 +24,7 @@ import java.util.zip.CRC32C;
 ///     committed        the latest entry that it had stored and knew to be committed
 ///     milestones       committed entries at which recent terms began and ended
 ///     predecessor-ID   its cluster was forced or restored from the one with this id
-///     peer-urls        a line for each other member: its address, and its peer URLs
+///     peer-urls        a line for each other member: a checksum, its address and its URLs
 ///     FORCED           its last start had `cluster.force_new`
 ///     superseded.txt   why it must not serve again
 ///     dropped-N.txt    committed entries from N on, which a leader has overwritten
@@ -66,14 +65,19 @@ public final class RecoveryFiles {
     private Map<String, List<String>> readPeerUrls() throws IOException {
         var all = new TreeMap<String, List<String>>();
         for (var line : UTF_8.decode(read(PEER_URLS)).toString().lines().toList()) {
-            try {
+            // A damaged line is written again once the member has applied its log.
+            if (line.equals(withChecksum(line.substring(line.indexOf(' ') + 1)))) {
                 var words = List.of(line.split(" ", -1));
-                all.put(words.getFirst(), new PeerUrls(words.subList(1, words.size())).urls());
-            } catch (IllegalArgumentException _) {
-                // A damaged line is written again once the member has applied its log.
+                all.put(words.get(1), words.subList(2, words.size()));
             }
         }
         return all;
+    }
+
+    private static String withChecksum(String line) {
+        var checksum = new CRC32C();
+        checksum.update(line.getBytes(UTF_8));
+        return "%08x %s".formatted(checksum.getValue(), line);
     }
 
     /// The peer URLs of the other members, by their addresses.
@@ -86,8 +90,8 @@ public final class RecoveryFiles {
         peerUrls = all;
         if (hasUnwrittenUrls) {
             var text = new StringBuilder();
-            all.forEach(
-                    (address, urls) -> text.append(address + " " + String.join(" ", urls) + "\n"));
+            all.forEach((address, urls) ->
+                    text.append(withChecksum(address + " " + String.join(" ", urls))).append('\n'));
             write(PEER_URLS, UTF_8.encode(text.toString()));
             hasUnwrittenUrls = false;
         }
