@@ -184,7 +184,9 @@ public final class ProcessMachine implements Supervisor.Machine {
 
     @Override
     public void raiseVersion(int version) throws IOException {
-        requireNonNull(directory).raiseVersion(version);
+        if (directory != null) {
+            directory.raiseVersion(version);
+        }
     }
 
     @Override

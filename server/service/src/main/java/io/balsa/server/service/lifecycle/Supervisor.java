@@ -187,6 +187,7 @@ public final class Supervisor {
         end.cancel(false);
         var last = attempt;
         if (last != null) {
+            last.recordVersion();
             last.closeStores();
         }
     }
@@ -521,19 +522,20 @@ public final class Supervisor {
             if (equals(attempt)) {
                 running.log.record();
                 running.recordPeerUrls();
-                var version = running.member.store().version();
-                if (version > recordedVersion) {
-                    step(this, () -> record(version));
-                }
+                step(this, this::recordVersion);
                 clock.schedule(() -> tick(running), TICK_NANOS);
             }
         }
 
         /// Until this succeeds, an older build starts, and stops at the entry that it lacks.
-        private void record(int version) {
+        void recordVersion() {
+            var running = member;
+            var version = running == null ? 0 : running.member.store().version();
             try {
-                machine.raiseVersion(version);
-                recordedVersion = version;
+                if (version > recordedVersion) {
+                    machine.raiseVersion(version);
+                    recordedVersion = version;
+                }
             } catch (IOException failure) {
                 LOG.debug("cannot record the cluster version yet", failure);
             }
