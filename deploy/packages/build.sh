@@ -34,6 +34,11 @@ archive() {
   tar --create --format gnu --sort name --mtime "@$SOURCE_DATE_EPOCH" --owner 0 --group 0 --numeric-owner --directory "$@"
 }
 
+# download PACKAGE ...
+download() {
+  apt-get download -qq -o APT::Sandbox::User="$(id -un)" "$@"
+}
+
 # Each library with its licenses, and then the text of each license. A library without one is an error.
 third_party_licenses() {
   jq -r '
@@ -53,11 +58,16 @@ make_tarballs() {
   jq 'del(.components[].licenses[]?.license.text, .metadata.component.licenses[]?.license.text)' "$sbom" >"$out/$name.cdx.json"
 
   "$jdk/bin/jlink" "@$deploy/packages/jlink.options" --output "$name/java"
+  # A JDK that is installed as a package trusts what this machine trusts, perhaps a private CA.
+  download ca-certificates
+  dpkg-deb --extract ca-certificates_*.deb authorities
+  chmod -R u+w "$name/java"
+  cat authorities/usr/share/ca-certificates/mozilla/*.crt |
+    "$jdk/bin/java" "$deploy/packages/TrustStore.java" "$name/java/lib/security/cacerts"
   case $architecture in
     amd64) rm "$name"/lib/*-linux-aarch_64.jar ;;
     arm64) rm "$name"/lib/*-linux-x86_64.jar ;;
   esac
-  chmod -R u+w "$name/java"
   archive . "$name" | xz --threads 2 >"$out/$name-linux-$architecture.tar.xz"
 }
 
@@ -91,7 +101,7 @@ make_debian_package() {
 make_base() {
   local package directory tool
   mkdir -p downloads base/var/lib/dpkg/status.d
-  (cd downloads && apt-get download -qq -o APT::Sandbox::User="$(id -un)" base-files bash busybox libc-bin libc6 libcrypt1 libgcc-s1 libtinfo6)
+  (cd downloads && download base-files bash busybox libc-bin libc6 libcrypt1 libgcc-s1 libtinfo6)
   for directory in bin lib lib64 sbin; do
     mkdir -p "base/usr/$directory" && ln -s "usr/$directory" "base/$directory"
   done

@@ -135,6 +135,8 @@ try_tarball_with_runtime() {
   home=$(cd "$root" && echo balsa-*)
   ! compgen -G "$root/$home/lib/*testkit*" || fail 'the tarball has the simulator'
   grep -q '^io.netty:netty-common:.*Apache-2.0' "$root/$home/THIRD-PARTY.txt" || fail 'the licenses are missing'
+  [ "$("$root/$home/java/bin/keytool" -list -cacerts 2>/dev/null </dev/null | grep -c '^mozilla-.*trustedCertEntry')" -gt 100 ] ||
+    fail "the runtime does not trust Mozilla's authorities"
   install -d -m 700 -o 10001 -g 10001 "$root/var/lib/balsa"
   chmod 1777 "$root/tmp"
   try_member "$root" 10001:10001 "/$home/bin/balsa" --config "/$home/config.toml.example" --data-dir /var/lib/balsa
