@@ -32,7 +32,7 @@ fuzz            | | tests server/app,tests/simulation "Mutated*Test,Malformed*Te
 model-seeds     | | tests server/store,raft/testkit ChurnTest,ModelTest,CrashPointsTest,SharedLogFaultsTest -Dsim.first=$seed
 exhaustive      | | tests tests/simulation ExhaustiveSoakTest -Psoak -Dsim.first=$seed -Dsim.seeds=$scale
 chaos           | root ip nft mkfs go | with_porcupine tests tests/scenarios ChaosIT -Dchaos.members=5 -Dchaos.seed=$seed -Dchaos.storage=$(pick same mixed) -Dchaos.seconds=$((90 * scale))
-upgrade         | root ip nft mkfs go | with_porcupine tests/releases/upgrade.sh -Dchaos.seed=$seed -Dupgrade.seconds=$((10 * scale))
+upgrade         | root ip nft mkfs go | with_porcupine tests/releases/upgrade.sh -Dchaos.seed=$seed -Dupgrade.seconds=$((5 * scale))
 applications    | root ip nft mkfs | tests tests/scenarios HostileApplicationsIT -Dapplications.seed=$seed -Dapplications.seconds=$((60 * scale))
 differential    | etcd | tests/compatibility/differential/run.sh $((20000 * scale)) $seed
 

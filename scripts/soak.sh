@@ -15,6 +15,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . scripts/provide.sh
 provide root ip nft mkfs go
 history=$PWD/target/soak-history.jsonl
+rm -f "$history" # A test that is skipped writes none.
 mvn -B -ntp test -DskipChecks -pl tests/scenarios -am -DexcludedGroups=none -Dtest=ChaosIT \
   -Dsurefire.failIfNoSpecifiedTests=false -Dmaven.test.redirectTestOutputToFile=false \
   -Dchaos.launcher="$home/bin/balsa" -Dchaos.history="$history" -Dchaos.seconds=3600 -Dchaos.seed=$RANDOM "${@:2}"

@@ -53,20 +53,15 @@ class NamesIT {
         }
         List.of(Reason.values()).forEach(reason -> names.add("error " + reason));
         List.of(Problem.values()).forEach(problem -> names.add("stored outcome " + problem.name()));
-        var leader =
-                TestCluster.leader(
-                        cluster.three(
-                                Map.of(
-                                        "raft.election_timeout_ms",
-                                        "2000",
-                                        "backup.url",
-                                        "" + cluster.directory())));
-        addRoutes(leader);
-        assertThat(CliRunner.run("put", "a", "1", "-e", TestCluster.endpoint(leader)).exitCode())
-                .isZero();
-        METRIC.matcher(get(leader, "/metrics"))
-                .results()
-                .forEach(type -> names.add("metric " + type.group(1)));
+        var members =
+                cluster.three(
+                        Map.of(
+                                "raft.election_timeout_ms",
+                                "2000",
+                                "backup.url",
+                                "" + cluster.directory()));
+        addRoutes(members.getFirst());
+        addMetrics(members);
         addMetricsOfRareEvents();
         var recorded = Release.toRecord();
         if (recorded.isPresent()) {
@@ -88,6 +83,20 @@ class NamesIT {
                 names.add("variable " + setting.shortVariable());
             }
         }
+    }
+
+    /// Some series exist only on a leader, or after a request.
+    private void addMetrics(List<Server> members) throws IOException {
+        long term;
+        Server leader;
+        do {
+            leader = TestCluster.leader(members);
+            term = leader.state().term();
+            CliRunner.run("put", "a", "1", "--timeout", "60s", "-e", TestCluster.endpoint(leader));
+            METRIC.matcher(get(leader, "/metrics"))
+                    .results()
+                    .forEach(type -> names.add("metric " + type.group(1)));
+        } while (!TestCluster.leads(leader) || leader.state().term() != term);
     }
 
     /// A member that has just started lacks some series.

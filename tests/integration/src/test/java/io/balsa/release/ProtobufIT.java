@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The messages for clients, for peers and in backups are compatible with those of the last
 /// release, according to `buf breaking`.
@@ -21,6 +22,10 @@ class ProtobufIT {
     private static final String IMAGE = "protobuf.binpb";
     private static final List<String> MODULES =
             List.of("raft/raft", "server/api", "server/service");
+    private static final List<String> FOR_CLIENTS_ONLY =
+            Stream.of("admin", "debug", "kv", "lease")
+                    .map("\"balsa/v1/%s.proto\""::formatted)
+                    .toList();
 
     @TempDir private Path sources;
 
@@ -53,6 +58,21 @@ class ProtobufIT {
         }
 
         assertThat(compare()).isEqualTo(new Tool(0, ""));
+    }
+
+    /// No policy allows a change here, so recording a later release does not reset this check.
+    @Test
+    void whatMembersExchangeAndStoreIsCompatibleWithEveryRelease() throws Exception {
+        for (var release : Release.all()) {
+            var result =
+                    buf(
+                            "breaking",
+                            "--against=" + release.file(IMAGE),
+                            "--config={\"version\": \"v2\", \"breaking\": {\"use\": [\"WIRE\"], \"ignore\": %s}}"
+                                    .formatted(FOR_CLIENTS_ONLY));
+
+            assertThat(result).as("%s", release).isEqualTo(new Tool(0, ""));
+        }
     }
 
     @Test

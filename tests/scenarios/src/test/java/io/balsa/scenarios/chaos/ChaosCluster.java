@@ -56,7 +56,6 @@ final class ChaosCluster {
     private final BalsaClient everywhere;
     private final BalsaClient root;
     private final Credentials credentials;
-    private final List<String> balsa;
     private int lastId;
 
     /// Starts `size` voters in `cluster`, which releases all resources after the test.
@@ -64,7 +63,6 @@ final class ChaosCluster {
     /// @param balsa the command of their build
     ChaosCluster(Cluster cluster, int size, List<String> balsa) throws Exception {
         this.cluster = cluster;
-        this.balsa = balsa;
         networks = NetworkNamespaces.of(size);
         cluster.closeAfterTest(networks);
         credentials =
@@ -137,7 +135,7 @@ final class ChaosCluster {
         var member =
                 credentials
                         .secure(cluster.add(++lastId), 1)
-                        .useCommand(balsa)
+                        .useCommand(slot(1).installed())
                         .set("cluster.bootstrap", true);
         member.run(
                 "restore",

@@ -90,6 +90,10 @@ final class MemberSlot {
         configure(process);
     }
 
+    List<String> installed() {
+        return balsa;
+    }
+
     Path dataDirectory() {
         return mountPoint.resolve("data");
     }
