@@ -1,7 +1,8 @@
 name: Release
 
 # Needs the secrets SIGNING_KEY (an exported gpg key without a passphrase) and CENTRAL_TOKEN (of the
-# Central Portal, in Base64). A maintainer then publishes the draft here and the deployment there.
+# Central Portal, in Base64). The image and the chart are public at once. A maintainer then publishes
+# the draft here and the deployment there.
 on:
   push:
     tags: ["v*"]
@@ -87,4 +88,6 @@ jobs:
           https://central.sonatype.com/api/v1/publisher/upload
         env:
           TOKEN: ${{ secrets.CENTRAL_TOKEN }}
-      - run: gh release create "$GITHUB_REF_NAME" --draft --notes-file CHANGELOG.md amd64/*
+      - run: |
+          awk '/^## / { section++ } section == 1' CHANGELOG.md >notes.md
+          gh release create "$GITHUB_REF_NAME" --draft --notes-file notes.md amd64/*
