@@ -19,6 +19,9 @@ public final class TlsFailures {
             Pattern.compile("(?:Received fatal alert: |:(?:SSLV3|TLSV1)_(?:ALERT_)?)(\\w+)");
 
     /// Bounds the walk along the cause chain.
+    private static final String GAVE_UP =
+            "it gave up during the TLS handshake, probably after a timeout";
+
     private static final int DEPTH_MAX = 20;
 
     private TlsFailures() {}
@@ -41,7 +44,7 @@ public final class TlsFailures {
                     || (found != null && cause instanceof CertificateException)) {
                 found = cause;
             } else if (String.valueOf(cause.getMessage()).contains("Unexpected plaintext alert")) {
-                return Optional.of("it gave up during the TLS handshake, probably after a timeout");
+                return Optional.of(GAVE_UP);
             }
         }
         return Optional.ofNullable(found).map(broken -> message("" + broken.getMessage()));
@@ -66,6 +69,8 @@ public final class TlsFailures {
                 || message.contains("Empty server certificate chain")
                 || message.contains("PEER_DID_NOT_RETURN_A_CERTIFICATE")) {
             return "it presented no certificate";
+        } else if (message.contains("BAD_PACKET_LENGTH")) { // Too short to be encrypted: an alert.
+            return GAVE_UP;
         } else if (message.contains("UNSUPPORTED_PROTOCOL")) {
             return "it offers none of the allowed TLS versions";
         } else if (message.contains("NO_SHARED_CIPHER")) {

@@ -3,6 +3,9 @@ package io.balsa.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.testkit.certificate.TestAuthority;
+import io.balsa.tls.netty.NettyTls;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.ClientAuth;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -15,6 +18,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 
@@ -54,6 +58,28 @@ class HandshakeIT {
 
             assertThat(verdict(() -> deliver(dialling, listening)))
                     .isEqualTo("it gave up during the TLS handshake, probably after a timeout");
+        }
+    }
+
+    @Test
+    void explainsAnAbandonedHandshakeWithTheProviderOfMembers() throws Exception {
+        try (var one = Credentials.unwatched("one", of("one", ours, ours), Clock.systemUTC())) {
+            var dialling = one.context().createSSLEngine();
+            var listening =
+                    NettyTls.forServer(one, ClientAuth.REQUIRE, List.of())
+                            .accept(new EmbeddedChannel(), 0)
+                            .engine();
+            dialling.setUseClientMode(true);
+            deliver(dialling, listening);
+            dialling.closeOutbound();
+
+            // BoringSSL reports it only with a later record.
+            assertThat(
+                            verdict(() ->
+                                    deliver(dialling, listening)
+                                            * deliver(dialling, listening)
+                                            * deliver(dialling, listening)))
+                    .startsWith("it gave up during the TLS handshake");
         }
     }
 
