@@ -125,6 +125,7 @@ final class SecurityReader {
         if (directory != null) {
             deriveFiles(CLIENT, new TlsDirectory(directory));
             deriveFiles(PEER, new TlsDirectory(directory));
+            checkIsOfAMember(new TlsDirectory(directory));
         }
         var protocols = protocols();
         return new Security(
@@ -138,6 +139,18 @@ final class SecurityReader {
     }
 
     // ---- TLS ----
+
+    /// The commands for clients read the same variable.
+    private void checkIsOfAMember(TlsDirectory directory) {
+        if (Files.exists(directory.own(Port.CLIENT).key())
+                && directory.own(Port.PEER).key().equals(values.find(PEER_KEY_FILE))
+                && Files.notExists(directory.own(Port.PEER).key())) {
+            values.reject(
+                    TLS_DIR,
+                    directory.path()
+                            + " is a client's directory: give a member's with --tls-dir, or unset BALSA_TLS_DIR");
+        }
+    }
 
     private void deriveFiles(TlsSection section, TlsDirectory directory) {
         values.derive(

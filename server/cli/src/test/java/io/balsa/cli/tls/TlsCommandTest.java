@@ -75,7 +75,8 @@ class TlsCommandTest {
                 .containsExactly(SERVER_AUTH);
         var peers = certificate("members/root/peer-ca.pem").getPublicKey();
         assertThatThrownBy(() -> client.verify(peers)).isInstanceOf(SignatureException.class);
-        assertThat(check("clients/root").err()).contains("--tls-dir", "peer-cert.pem");
+        assertThat(check("clients/root").err())
+                .contains("--tls-dir", "peer-cert.pem", "is a client's", "BALSA_TLS_DIR");
         assertThat(CliRunner.run("get", "k", "--tls-dir=" + root.resolve("members/root")).err())
                 .contains("is the directory of a member");
     }
