@@ -227,7 +227,7 @@ class DataDirectoryTest {
     void rejectsAnUnreadableFormatFile(String text) throws IOException {
         openAndClose();
         Files.writeString(path.resolve("FORMAT"), text);
-        assertRejected().hasMessageContaining("FORMAT cannot be read");
+        assertRejected().hasMessageContaining("FORMAT is damaged");
     }
 
     @Test
