@@ -143,10 +143,20 @@ final class S3ObjectStore implements ObjectStore {
         try {
             return call.apply(client());
         } catch (SdkException | UncheckedIOException failure) {
-            throw new IOException(failure.getMessage(), failure);
+            throw new IOException(explain(String.valueOf(failure.getMessage())), failure);
         } finally {
             thread.setContextClassLoader(loader);
         }
+    }
+
+    /// The SDK lists every place where it has looked.
+    private static String explain(String message) {
+        if (message.startsWith("Unable to load credentials")) {
+            return "there are no credentials for S3: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or give the machine a role";
+        }
+        return message.startsWith("Unable to load region")
+                ? "the region is unknown: add ?region=NAME to the URL, or set AWS_REGION"
+                : message;
     }
 
     private synchronized S3Client client() throws IOException {
