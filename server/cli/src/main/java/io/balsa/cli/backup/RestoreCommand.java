@@ -169,8 +169,8 @@ public final class RestoreCommand implements Runnable {
     private static String text(ClusterRestore.Result result, ServerConfig config) {
         return """
         restored %srevision %d%s into %s: %,d keys, %,d leases, %,d users
-        Next, start this member with 'balsa serve' and the same member options. Then start the
-        others, with empty data directories: balsa serve --name NAME --join %s
+        Next, start this member with 'balsa serve' and its usual options. Then start the others
+        with theirs, with empty data directories and --join %s
         """
                 .formatted(
                         result.isPartial() ? "a part of " : "",

@@ -334,10 +334,12 @@ public final class BackupReader {
                         .formatted(
                                 target,
                                 String.join("; ", reasons),
-                                readable == null
-                                        ? "Nothing before it can be restored"
-                                        : "The latest restorable point before it is "
-                                                + describe(readable),
+                                readable == null && needsOtherKey
+                                        ? "The backup may be intact"
+                                        : readable == null
+                                                ? "Nothing before it can be restored"
+                                                : "The latest restorable point before it is "
+                                                        + describe(readable),
                                 needsOtherKey
                                                 || (damage.isEmpty()
                                                         && (span == null

@@ -240,7 +240,8 @@ public record Timeline(ObjectStore store, Keyring keys, String name) {
     /// Decrypts an object.
     Decoded decode(Opened object) throws DamagedObjectException {
         if (object.isEncrypted && keys.isEmpty()) {
-            throw DamagedObjectException.ofKey(object.path, "is encrypted, and needs a key file");
+            throw DamagedObjectException.ofKey(
+                    object.path, "is encrypted, and needs a key file: give it with --key-file");
         } else if (!keys.cipher().canDecrypt()) {
             throw DamagedObjectException.ofKey(
                     object.path,
