@@ -152,7 +152,8 @@ final class S3ObjectStore implements ObjectStore {
     /// The SDK lists every place where it has looked.
     private static String explain(String message) {
         if (message.startsWith("Unable to load credentials")) {
-            return "there are no credentials for S3: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or give the machine a role";
+            return "there are no credentials for S3: set AWS_ACCESS_KEY_ID and"
+                    + " AWS_SECRET_ACCESS_KEY, or give the machine a role";
         }
         return message.startsWith("Unable to load region")
                 ? "the region is unknown: add ?region=NAME to the URL, or set AWS_REGION"

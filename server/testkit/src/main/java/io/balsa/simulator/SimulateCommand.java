@@ -151,7 +151,8 @@ public final class SimulateCommand implements Callable<Integer> {
         require(threads > 0, "--threads must be at least 1");
         require(
                 threads <= threadsThatFit(),
-                "--threads %d needs a heap of %d MiB: use at most %d, or raise -Xmx in BALSA_JAVA_OPTS"
+                ("--threads %d needs a heap of %d MiB: use at most %d,"
+                                + " or raise -Xmx in BALSA_JAVA_OPTS")
                         .formatted(threads, threads * SEED_MIB, threadsThatFit()));
         require(seeds == null || seeds > 0, "--seeds must be at least 1");
         require(duration == null || duration.isPositive(), "--duration must be longer than 0");

@@ -38,7 +38,7 @@ class LibraryDataIT {
     private static final GroupId WITH_SNAPSHOT = new GroupId(2);
     private static final GroupId DELETED = new GroupId(3);
     private static final RequestId FIRST = new RequestId(new UUID(1, 2), 1, 1);
-    private static final RequestOptions PATIENT =
+    private static final RequestOptions NO_HURRY =
             RequestOptions.DEFAULT.withTimeout(Duration.ofMinutes(1));
 
     @TempDir private Path directory;
@@ -102,10 +102,10 @@ class LibraryDataIT {
     }
 
     private static void assertHasAll(RaftNode<String> node) {
-        assertThat(append(node, "b", PATIENT.exactlyOnce(FIRST.next())))
+        assertThat(append(node, "b", NO_HURRY.exactlyOnce(FIRST.next())))
                 .as("a retry")
                 .isEqualTo("ab");
-        assertThat(append(node, "d", PATIENT)).isEqualTo("abcd");
+        assertThat(append(node, "d", NO_HURRY)).isEqualTo("abcd");
     }
 
     @BeforeAll
@@ -128,12 +128,12 @@ class LibraryDataIT {
     }
 
     private static void write(RaftNode<String> node, boolean takesSnapshot) {
-        append(node, "a", PATIENT.exactlyOnce(FIRST));
-        append(node, "b", PATIENT.exactlyOnce(FIRST.next()));
+        append(node, "a", NO_HURRY.exactlyOnce(FIRST));
+        append(node, "b", NO_HURRY.exactlyOnce(FIRST.next()));
         if (takesSnapshot) {
             node.trigger().snapshot().join();
         }
-        append(node, "c", PATIENT);
+        append(node, "c", NO_HURRY);
     }
 
     private static String append(RaftNode<String> node, String text, RequestOptions options) {

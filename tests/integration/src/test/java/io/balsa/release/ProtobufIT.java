@@ -22,6 +22,10 @@ class ProtobufIT {
     private static final String IMAGE = "protobuf.binpb";
     private static final List<String> MODULES =
             List.of("raft/raft", "server/api", "server/service");
+    private static final String WIRE_RULES =
+            """
+            {"version": "v2", "breaking": {"use": ["WIRE"], "ignore": %s}}\
+            """;
     private static final List<String> FOR_CLIENTS_ONLY =
             Stream.of("admin", "debug", "kv", "lease")
                     .map("\"balsa/v1/%s.proto\""::formatted)
@@ -68,8 +72,7 @@ class ProtobufIT {
                     buf(
                             "breaking",
                             "--against=" + release.file(IMAGE),
-                            "--config={\"version\": \"v2\", \"breaking\": {\"use\": [\"WIRE\"], \"ignore\": %s}}"
-                                    .formatted(FOR_CLIENTS_ONLY));
+                            "--config=" + WIRE_RULES.formatted(FOR_CLIENTS_ONLY));
 
             assertThat(result).as("%s", release).isEqualTo(new Tool(0, ""));
         }

@@ -148,7 +148,8 @@ final class SecurityReader {
             values.reject(
                     TLS_DIR,
                     directory.path()
-                            + " is a client's directory: give a member's with --tls-dir, or unset BALSA_TLS_DIR");
+                            + " is a client's directory: give a member's with --tls-dir,"
+                            + " or unset BALSA_TLS_DIR");
         }
     }
 

@@ -461,9 +461,9 @@ public final class DataDirectory implements AutoCloseable {
             var owner = OWNER.matcher(text);
             if (!isIntact || !owner.find()) {
                 throw new CorruptLogException(
-                        ("%s is damaged, so it is not known whose directory this is. Replace the"
-                                        + " member by one with an empty directory. If the cluster has no quorum"
-                                        + " without it, see 'balsa data salvage'")
+                        ("%s is damaged, so it is not known whose directory this is. Replace"
+                                        + " the member by one with an empty directory. If there is"
+                                        + " no quorum without it, see 'balsa data salvage'")
                                 .formatted(file));
             }
             return new Identity(
