@@ -30,7 +30,13 @@ class ContainerImageTest {
         assertThat(IMAGE.config().at("User").text()).isEqualTo("10001:10001");
     }
 
-    /// `deploy/packages/check.sh` runs the image.
+    /// A pod's `command` replaces the entrypoint. `deploy/packages/check.sh` runs both commands.
+    @Test
+    void startsBalsaAndFindsTheCommandThatKubeadmRuns() {
+        assertThat(IMAGE.config().at("Entrypoint.0").text()).isEqualTo("/opt/balsa/bin/balsa");
+        assertThat(IMAGE.variables().get("PATH")).startsWith("/opt/balsa/bin:");
+    }
+
     @Test
     void hasAHealthCheck() throws Exception {
         assertThat(Files.readString(YamlNode.DEPLOY.resolve("image/Dockerfile")))
