@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.balsa.cli.member.GlobalOptions;
+import io.balsa.simulator.SimulateCommand;
 
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +46,12 @@ class GuidesTest {
     }
 
     private void parse(List<String> arguments) {
-        line.parseArgs(GlobalOptions.moveAfterCommand(line, arguments).toArray(String[]::new));
+        if (arguments.getFirst().equals("simulate")) {
+            SimulateCommand.commandLine()
+                    .parseArgs(arguments.stream().skip(1).toArray(String[]::new));
+        } else {
+            line.parseArgs(GlobalOptions.moveAfterCommand(line, arguments).toArray(String[]::new));
+        }
     }
 
     private static List<String> commands() throws IOException {

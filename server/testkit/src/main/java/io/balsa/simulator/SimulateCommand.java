@@ -107,7 +107,8 @@ public final class SimulateCommand implements Callable<Integer> {
         System.exit(commandLine().execute(arguments));
     }
 
-    static CommandLine commandLine() {
+    /// The command, ready to execute.
+    public static CommandLine commandLine() {
         return new CommandLine(new SimulateCommand())
                 .registerConverter(Duration.class, text -> Duration.parse("PT" + text));
     }
