@@ -17,7 +17,7 @@ record FaultPlan(long seed, List<Step> steps) {
     private static final int HOLD_MILLIS_MAX = 5_000;
     private static final int RESTARTS_MAX = 6;
     private static final List<String> SUBDIRECTORIES =
-            List.of("log", "snapshots", "revisions", "recovery");
+            List.of(".", "log", "snapshots", "revisions", "recovery");
 
     /// The percentage of steps with two faults at the same time.
     private static final int TWICE_PERCENT = 30;

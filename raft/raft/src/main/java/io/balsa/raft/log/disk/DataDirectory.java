@@ -1,5 +1,6 @@
 package io.balsa.raft.log.disk;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.CREATE;
@@ -23,10 +24,12 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
@@ -36,7 +39,7 @@ import java.util.zip.CRC32C;
 /// ignored.
 ///
 ///     LOCK      locked by the process that uses the directory; contains its pid
-///     FORMAT    format version, cluster, member, group and a checksum, as text
+///     FORMAT    format version, cluster, member, group and a checksum, as text, twice
 ///     …         one subdirectory for each Disk
 public final class DataDirectory implements AutoCloseable {
     /// The newest format version that this build reads. See docs/internals/formats.md.
@@ -97,6 +100,7 @@ public final class DataDirectory implements AutoCloseable {
                 Files.deleteIfExists(path.resolve(DISCARDED));
             } else {
                 checkIdentity(path, expected);
+                repairFormat(path);
                 FileDisk.syncWithParent(path);
             }
             return new DataDirectory(path, lockFile, isNew);
@@ -321,6 +325,15 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
+    /// In place, which needs no free space, and leaves the intact copy as it is even in a crash.
+    private static void repairFormat(Path path) throws IOException {
+        var file = path.resolve(FORMAT);
+        var repaired = Identity.intactCopy(file).group().repeat(2).getBytes(ISO_8859_1);
+        if (!Arrays.equals(repaired, Files.readAllBytes(file))) {
+            Files.write(file, repaired, WRITE, DSYNC);
+        }
+    }
+
     /// Written under another name first, so after a crash the file is complete or missing.
     private static void write(Path path, Identity identity) throws IOException {
         var unfinished = path.resolve(UNFINISHED_FORMAT);
@@ -422,8 +435,8 @@ public final class DataDirectory implements AutoCloseable {
         lockFile.close();
     }
 
-    /// The content of the file FORMAT. In every version, it begins with the title and the version,
-    /// and ends with the CRC-32C of all other lines.
+    /// The content of the file FORMAT. In every version, its two halves are the same: each begins
+    /// with the title and the version, and ends with the CRC-32C of its other lines.
     private record Identity(int version, long clusterId, long member, long group) {
         private static final String TITLE = "Balsa data directory. Do not edit.\n";
         private static final Pattern ANY_VERSION =
@@ -433,38 +446,51 @@ public final class DataDirectory implements AutoCloseable {
                 Pattern.compile("cluster = (\\p{XDigit}{16})\nmember = (\\d+)\ngroup = (\\d+)\n");
 
         String text() {
-            return sealed(
-                    "%sversion = %s\ncluster = %016x\nmember = %s\ngroup = %s\n"
-                            .formatted(TITLE, version, clusterId, member, group));
+            var lines = "%sversion = %s\ncluster = %016x\nmember = %s\ngroup = %s\n";
+            return sealed(lines.formatted(TITLE, version, clusterId, member, group)).repeat(2);
         }
 
         private static String sealed(String lines) {
             var checksum = new CRC32C();
-            checksum.update(lines.getBytes(UTF_8));
+            checksum.update(lines.getBytes(ISO_8859_1));
             return lines + "checksum = %08x\n".formatted(checksum.getValue());
         }
 
-        /// @throws CorruptLogException when the file is corrupt
+        static MatchResult intactCopy(Path file) throws IOException {
+            var text = Files.readString(file, ISO_8859_1);
+            var half = text.length() / 2;
+            for (var copy : List.of(text.substring(0, half), text.substring(half))) {
+                var lines = ANY_VERSION.matcher(copy);
+                if (lines.matches() && sealed(lines.group(1)).equals(copy)) {
+                    return lines;
+                }
+            }
+            throw damaged(file);
+        }
+
+        private static CorruptLogException damaged(Path file) {
+            return new CorruptLogException(
+                    ("%s is damaged, so it is not known whose directory this is. Replace"
+                                    + " the member by one with an empty directory. If there is"
+                                    + " no quorum without it, see 'balsa data salvage'")
+                            .formatted(file));
+        }
+
+        /// @throws CorruptLogException when both copies are corrupt
         /// @throws IOException when it has a newer version
         static Identity read(Path root) throws IOException {
             var file = root.resolve(FORMAT);
-            var text = new String(Files.readAllBytes(file), UTF_8);
-            var lines = ANY_VERSION.matcher(text);
-            var isIntact = lines.matches() && sealed(lines.group(1)).equals(text);
-            var version = isIntact ? Integer.parseInt(lines.group(2)) : 0;
+            var lines = intactCopy(file);
+            var version = Integer.parseInt(lines.group(2));
             if (version > VERSION) {
                 throw new IOException(
                         ("%s has format version %d, but this version of Balsa reads"
                                         + " version %d: use the version that wrote it")
                                 .formatted(root, version, VERSION));
             }
-            var owner = OWNER.matcher(text);
-            if (!isIntact || !owner.find()) {
-                throw new CorruptLogException(
-                        ("%s is damaged, so it is not known whose directory this is. Replace"
-                                        + " the member by one with an empty directory. If there is"
-                                        + " no quorum without it, see 'balsa data salvage'")
-                                .formatted(file));
+            var owner = OWNER.matcher(lines.group());
+            if (!owner.find()) {
+                throw damaged(file);
             }
             return new Identity(
                     version,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.spi.CorruptLogException;
@@ -203,18 +204,50 @@ class DataDirectoryTest {
     private static String sealed(String lines) {
         var checksum = new CRC32C();
         checksum.update(lines.getBytes(UTF_8));
-        return lines + "checksum = %08x\n".formatted(checksum.getValue());
+        return (lines + "checksum = %08x\n".formatted(checksum.getValue())).repeat(2);
     }
 
     @Test
-    void noticesEveryFlippedBitOfTheFormatFile() throws IOException {
+    void survivesEveryFlippedBitOfTheFormatFile() throws IOException {
         openAndClose();
         var file = path.resolve("FORMAT");
         var intact = Files.readAllBytes(file);
         for (var bit = 0; bit < intact.length * Byte.SIZE; bit++) {
-            var flipped = intact.clone();
-            flipped[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
-            Files.write(file, flipped);
+            Files.write(file, flip(intact, bit), WRITE);
+
+            assertThat(DataDirectory.ownerOf(path))
+                    .as("bit %d", bit)
+                    .hasValue(new DataDirectory.Owner(CLUSTER, MEMBER));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void repairsEitherCopyOfTheFormat(int copy) throws IOException {
+        openAndClose();
+        var file = path.resolve("FORMAT");
+        var intact = Files.readAllBytes(file);
+        Files.write(file, flip(intact, copy * intact.length / 2 * Byte.SIZE));
+
+        openAndClose();
+
+        assertThat(file).hasBinaryContent(intact);
+    }
+
+    private static byte[] flip(byte[] bytes, int bit) {
+        var flipped = bytes.clone();
+        flipped[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
+        return flipped;
+    }
+
+    @Test
+    void noticesEveryBitThatIsFlippedInBothCopiesOfTheFormat() throws IOException {
+        openAndClose();
+        var file = path.resolve("FORMAT");
+        var intact = Files.readAllBytes(file);
+        var bits = intact.length / 2 * Byte.SIZE;
+        for (var bit = 0; bit < bits; bit++) {
+            Files.write(file, flip(flip(intact, bit), bits + bit), WRITE);
 
             assertThatThrownBy(() -> DataDirectory.ownerOf(path))
                     .as("bit %d", bit)
