@@ -1,6 +1,7 @@
 package io.balsa.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,6 +15,7 @@ import io.balsa.server.config.Settings;
 import io.balsa.testkit.TestCluster;
 import io.balsa.wire.v1.Reason;
 
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -46,6 +48,38 @@ class NamesIT {
 
     @Test
     void noneOfTheLastReleaseIsGone() throws Exception {
+        var recorded = Release.toRecord();
+        if (recorded.isPresent()) {
+            Files.write(recorded.get().file(NAMES), names);
+        }
+
+        assertNoneIsGone();
+    }
+
+    @Test
+    void failsIfASettingOrAMetricIsRenamedOrChangesItsType() throws Exception {
+        var changes =
+                Map.of(
+                        "setting node.data_dir", "setting node.directory",
+                        "metric raft_commit_index gauge", "metric raft_commit_index counter");
+        for (var change : changes.entrySet()) {
+            assertThat(names.remove(change.getKey())).isTrue();
+            names.add(change.getValue());
+
+            assertThatThrownBy(this::assertNoneIsGone).hasMessageContaining(change.getKey());
+        }
+    }
+
+    private void assertNoneIsGone() throws IOException {
+        assertThat(Files.readAllLines(Release.latest().file(NAMES)))
+                .isNotEmpty()
+                .filteredOn(name -> !names.contains(name))
+                .as("names that are gone")
+                .isEmpty();
+    }
+
+    @BeforeEach
+    void addNamesOfThisBuild() throws Exception {
         addSettings();
         addCommands(CliRunner.commandLine());
         for (var code : ExitCode.class.getFields()) {
@@ -63,16 +97,6 @@ class NamesIT {
         addRoutes(members.getFirst());
         addMetrics(members);
         addMetricsOfRareEvents();
-        var recorded = Release.toRecord();
-        if (recorded.isPresent()) {
-            Files.write(recorded.get().file(NAMES), names);
-        }
-
-        assertThat(Files.readAllLines(Release.latest().file(NAMES)))
-                .isNotEmpty()
-                .filteredOn(name -> !names.contains(name))
-                .as("names that are gone")
-                .isEmpty();
     }
 
     private void addSettings() {
