@@ -94,7 +94,7 @@ expect() {
   [ "$output" = "$1" ] || fail "expected '$1', got: $output"
 }
 
-# Starts a member, writes, reads, and stops it: try_member ROOT USER BALSA SERVE-OPTION...
+# Starts a member, writes, reads, and stops it: [PROBE=HEALTH-CHECK] try_member ROOT USER BALSA SERVE-OPTION...
 try_member() {
   local root=$1 user=$2 balsa=$3
   shift 3
@@ -111,8 +111,10 @@ try_member() {
   done
   expect 'ok, revision 2' "${run[@]}" put --timeout 60s greeting hello
   expect hello "${run[@]}" get --timeout 60s greeting
+  [ -z "${PROBE:-}" ] || chroot --userspec="$user" "$root" "$PROBE" || fail "$PROBE finds the member unhealthy"
   kill -TERM "$member"
   wait "$member" || fail "the member exited with $?"
+  [ -z "${PROBE:-}" ] || ! chroot "$root" "$PROBE" 2>/dev/null || fail "$PROBE succeeds without a member"
 }
 
 try_tarball() {
@@ -151,7 +153,7 @@ try_image() {
     tar -C "$root" --numeric-owner -xzf "$blobs/$layer"
   done
   mount_devices "$root"
-  try_member "$root" 10001:10001 /opt/balsa/bin/balsa --data-dir /var/lib/balsa --set cluster.bootstrap=true
+  PROBE=/opt/balsa/bin/healthy try_member "$root" 10001:10001 /opt/balsa/bin/balsa --data-dir /var/lib/balsa --set cluster.bootstrap=true
   chroot "$root" /opt/balsa/bin/etcd --version | grep 'etcd Version' || fail 'the image has no command etcd'
   ok 'the image works'
 }

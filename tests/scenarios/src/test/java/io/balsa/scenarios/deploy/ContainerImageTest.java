@@ -32,7 +32,9 @@ class ContainerImageTest {
 
     /// A pod's `command` replaces the entrypoint. `deploy/packages/check.sh` runs both commands.
     @Test
-    void startsBalsaAndFindsTheCommandThatKubeadmRuns() {
+    void startsBalsaAndFindsTheCommandThatKubeadmRuns() throws Exception {
+        assertThat(Files.readString(YamlNode.DEPLOY.resolve("packages/build.sh")))
+                .contains("ln -s balsa application/opt/balsa/bin/etcd");
         assertThat(IMAGE.config().at("Entrypoint.0").text()).isEqualTo("/opt/balsa/bin/balsa");
         assertThat(IMAGE.variables().get("PATH")).startsWith("/opt/balsa/bin:");
     }
@@ -41,6 +43,8 @@ class ContainerImageTest {
     void hasAHealthCheck() throws Exception {
         assertThat(Files.readString(YamlNode.DEPLOY.resolve("image/Dockerfile")))
                 .containsPattern("USER 10001:10001\nHEALTHCHECK .*/opt/balsa/bin/healthy");
+        assertThat(Files.readString(YamlNode.DEPLOY.resolve("packages/build.sh")))
+                .contains("image/healthy\" application/opt/balsa/bin");
         assertThat(OpenApiRoutes.all()).contains("/livez");
         // The probe uses a plaintext port inside the container, even if clients need certificates.
         var member = IMAGE.member(Map.of());
