@@ -71,6 +71,7 @@ class UpgradeIT {
             assertTheOldBuildRefuses(cluster, member);
         }
         nemesis.injectFor(FAULTS, _ -> true);
+        nemesis.fillDisksWithHistory();
     }
 
     private static void useTheNewVersion(ChaosCluster cluster, int member) {
