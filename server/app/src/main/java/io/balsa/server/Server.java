@@ -2,7 +2,6 @@ package io.balsa.server;
 
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.metrics.RaftCounters;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.debug.DebugRequests.Diagnostics;
 import io.balsa.server.service.membership.Address;
@@ -132,11 +131,6 @@ public final class Server implements AutoCloseable {
             return state.allVotersProven() ? Leadership.LEADS_ALL_VOTERS : Leadership.LEADS;
         }
         return state.leader() == null ? Leadership.UNKNOWN : Leadership.FOLLOWS;
-    }
-
-    /// The Raft counters since startup.
-    public RaftCounters counters() {
-        return machine.opened().member().node().counters();
     }
 
     /// Drops all messages to and from exactly these members from now on. Simulates a network

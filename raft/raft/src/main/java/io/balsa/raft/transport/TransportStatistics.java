@@ -18,16 +18,15 @@ public record TransportStatistics(
 
     /// Sent data.
     ///
-    /// @param bytes the size of these frames
     /// @param messagesDropped messages dropped because there was no connection or the queue was
     ///   full
-    public record Sent(long frames, long messages, long bytes, long messagesDropped) {}
+    public record Sent(long frames, long messagesDropped) {}
 
     /// Received data.
     ///
-    /// @param bytes the bytes of these frames
+    /// @param bytes the size of all frames
     /// @param framesRejected malformed frames, of which nothing was delivered
-    public record Received(long frames, long messages, long bytes, long framesRejected) {}
+    public record Received(long messages, long bytes, long framesRejected) {}
 
     /// Lost and rejected connections.
     ///

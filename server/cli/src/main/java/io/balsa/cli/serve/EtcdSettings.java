@@ -19,7 +19,6 @@ import io.balsa.server.config.Overrides;
 import io.balsa.server.config.Setting;
 import io.balsa.server.config.SettingType;
 import io.balsa.server.config.Settings;
-import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.membership.PeerUrls;
 import io.balsa.server.startup.StartException;
 import io.balsa.server.startup.etcd.EtcdDataDirectory;
@@ -466,15 +465,6 @@ final class EtcdSettings {
         /// Whether any of the URLs has TLS.
         boolean isTls() {
             return urls.stream().anyMatch(ListenUrl::isTls);
-        }
-
-        /// @throws CommandLineFailure if a Unix socket is not named `host:port`
-        List<Address> addresses() {
-            try {
-                return urls.stream().map(ListenUrl::address).toList();
-            } catch (IllegalArgumentException invalid) {
-                throw CommandLineFailure.usage("--%s: %s".formatted(flag, invalid.getMessage()));
-            }
         }
 
         /// Of a member's advertised peer URLs, the one that the others connect to.

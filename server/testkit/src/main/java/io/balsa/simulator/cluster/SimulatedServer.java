@@ -94,8 +94,8 @@ public final class SimulatedServer implements FaultTarget {
     /// The simulated network has no frames or connections to count.
     private static final TransportStatistics NO_TRAFFIC =
             new TransportStatistics(
-                    new TransportStatistics.Sent(0, 0, 0, 0),
-                    new TransportStatistics.Received(0, 0, 0, 0),
+                    new TransportStatistics.Sent(0, 0),
+                    new TransportStatistics.Received(0, 0, 0),
                     new TransportStatistics.Connections(0, 0, 0),
                     Collections.emptySortedMap());
 

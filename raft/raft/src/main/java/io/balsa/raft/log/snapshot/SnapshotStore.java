@@ -144,11 +144,6 @@ public interface SnapshotStore extends AutoCloseable {
             return new SnapshotChain(bytes, 0, 0);
         }
 
-        /// This one, with one more delta.
-        public SnapshotChain with(long bytes) {
-            return new SnapshotChain(baseBytes, deltas + 1, deltaBytes + bytes);
-        }
-
         @Override
         public String toString() {
             return deltas == 0

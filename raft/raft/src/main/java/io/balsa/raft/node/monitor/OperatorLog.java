@@ -14,9 +14,6 @@ import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.node.hosting.MemberLogger;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -30,8 +27,6 @@ import java.util.stream.Collectors;
 /// Logs events for the operator: changes of leader, membership and this member's status, and
 /// conditions that need attention. Runs on the event loop only.
 public final class OperatorLog {
-    private static final Logger LOG = LoggerFactory.getLogger("io.balsa.raft");
-
     /// The minimum interval between warnings about possibly forged messages.
     private static final long WARN_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -42,10 +37,6 @@ public final class OperatorLog {
 
     private boolean isForgeryLogged;
     private long forgeryLoggedAt;
-
-    public OperatorLog(MemberId self, Timing timing) {
-        this(self, timing, MemberLogger.of(LOG));
-    }
 
     public OperatorLog(MemberId self, Timing timing, MemberLogger log) {
         this.self = self;

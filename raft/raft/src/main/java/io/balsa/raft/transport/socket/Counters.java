@@ -14,8 +14,6 @@ import java.util.function.Function;
 /// Counts what [TransportStatistics] reports.
 final class Counters {
     final LongAdder framesSent = new LongAdder();
-    final LongAdder messagesSent = new LongAdder();
-    final LongAdder framesReceived = new LongAdder();
     final LongAdder messagesReceived = new LongAdder();
     final LongAdder connectionsLost = new LongAdder();
     final LongAdder handshakesRejected = new LongAdder();
@@ -46,7 +44,6 @@ final class Counters {
         }
 
         private void addTraffic(Peer other) {
-            bytesSent.add(other.bytesSent.sum());
             messagesDropped.add(other.messagesDropped.sum());
             bytesReceived.add(other.bytesReceived.sum());
             framesRejected.add(other.framesRejected.sum());
@@ -88,13 +85,8 @@ final class Counters {
         var byMember = new TreeMap<MemberId, TransportStatistics.Peer>();
         peers.forEach((member, peer) -> byMember.put(member, peer.statistics()));
         return new TransportStatistics(
-                new TransportStatistics.Sent(
-                        framesSent.sum(),
-                        messagesSent.sum(),
-                        total(peer -> peer.bytesSent),
-                        total(peer -> peer.messagesDropped)),
+                new TransportStatistics.Sent(framesSent.sum(), total(peer -> peer.messagesDropped)),
                 new TransportStatistics.Received(
-                        framesReceived.sum(),
                         messagesReceived.sum(),
                         total(peer -> peer.bytesReceived),
                         total(peer -> peer.framesRejected)),

@@ -104,7 +104,6 @@ final class InboundConnection implements InboundStream {
         if (isClosed) {
             return;
         }
-        inboundConnections.context().counters().framesReceived.increment();
         callerCounters().bytesReceived.add(bytes.length);
         if (expected == null && bytes.length > frameBytesMax()) {
             rejectOversize(bytes.length);

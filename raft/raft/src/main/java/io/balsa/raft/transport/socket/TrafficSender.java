@@ -212,7 +212,6 @@ final class TrafficSender implements OutboundConnection.Owner {
             return;
         }
         connection.write(frame);
-        context.counters().messagesSent.add(messages.size());
     }
 
     @Override
