@@ -18,6 +18,7 @@ import io.balsa.client.admin.AsyncAdmin;
 import io.balsa.client.admin.AsyncMaintenance;
 import io.balsa.client.admin.MemberStatus;
 import io.balsa.client.admin.MemberStatus.Role;
+import io.balsa.client.call.FailureCauses;
 import io.balsa.client.recipes.Recipes;
 import io.balsa.client.users.AsyncUsers;
 import io.balsa.wire.etcd.KVGrpc;
@@ -39,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -391,8 +391,7 @@ public final class CommandLineClient implements AutoCloseable {
     }
 
     private static String message(Throwable thrown) {
-        var cause = thrown instanceof CompletionException wrapped ? wrapped.getCause() : thrown;
-        return cause == null ? "" + thrown : "" + cause.getMessage();
+        return "" + FailureCauses.of(thrown).getMessage();
     }
 
     @Override

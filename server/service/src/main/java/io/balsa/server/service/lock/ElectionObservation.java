@@ -172,13 +172,4 @@ public final class ElectionObservation implements WatchClient {
     public void onStopped() {
         end(RequestFailure.rejected(Reason.STOPPED, "this member is shutting down"));
     }
-
-    @Override
-    public void onCreated(long watchId, long revision) {}
-
-    @Override
-    public void onProgress(long watchId, long revision) {}
-
-    @Override
-    public void onRequestDone() {}
 }

@@ -456,14 +456,5 @@ public final class LockAttempt {
                 attempt.onStopped();
             }
         }
-
-        @Override
-        public void onCreated(long watchId, long revision) {}
-
-        @Override
-        public void onProgress(long watchId, long revision) {}
-
-        @Override
-        public void onRequestDone() {}
     }
 }

@@ -394,7 +394,7 @@ public final class WatchStream {
         /// A watch was created. Its events follow.
         ///
         /// @param revision of the store
-        void onCreated(long watchId, long revision);
+        default void onCreated(long watchId, long revision) {}
 
         /// A watch was rejected.
         ///
@@ -410,7 +410,7 @@ public final class WatchStream {
         /// A watch has sent everything up to `revision`.
         ///
         /// @param watchId or [WatchStream#ALL] for every watch of the stream
-        void onProgress(long watchId, long revision);
+        default void onProgress(long watchId, long revision) {}
 
         /// A watch was cancelled.
         ///
@@ -424,7 +424,7 @@ public final class WatchStream {
         void onCompacted(long watchId, long compactedRevision);
 
         /// The last request is handled. The client may send the next one.
-        void onRequestDone();
+        default void onRequestDone() {}
 
         /// The stream has ended because its next events cannot be read. Nothing follows.
         void onFailed(RequestFailure failure);
