@@ -18,10 +18,10 @@ public final class TlsFailures {
     private static final Pattern ALERT =
             Pattern.compile("(?:Received fatal alert: |:(?:SSLV3|TLSV1)_(?:ALERT_)?)(\\w+)");
 
-    /// Bounds the walk along the cause chain.
     private static final String GAVE_UP =
             "it gave up during the TLS handshake, probably after a timeout";
 
+    /// Bounds the walk along the cause chain.
     private static final int DEPTH_MAX = 20;
 
     private TlsFailures() {}
