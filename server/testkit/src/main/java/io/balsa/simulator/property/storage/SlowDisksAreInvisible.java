@@ -73,12 +73,16 @@ public record SlowDisksAreInvisible(SimulatedCluster cluster, RandomGenerator ra
         slow.host().machine().unhangDisk();
     }
 
-    /// A disk that was full counts as full until the next attempt to write.
+    /// A disk that was full counts as full until the next attempt to write, and one that was slow
+    /// may still be busy with its last slow write.
     private boolean areAllWell() {
-        return cluster.activeMembers().stream()
-                .allMatch(member ->
-                        member.state().disk() == DiskState.WRITABLE
-                                && member.running().member().store().refusal() == null);
+        return cluster.isHealthy()
+                && cluster.activeMembers().stream()
+                        .allMatch(member ->
+                                member.state().disk() == DiskState.WRITABLE
+                                        && member.state().log().durableIndex()
+                                                == member.state().lastEntry().index()
+                                        && member.running().member().store().refusal() == null);
     }
 
     /// A full store rejects a put, which is a response too.
