@@ -26,6 +26,9 @@ import java.util.random.RandomGenerator;
 /// While the disk of one member hangs and the others are a healthy quorum, its clients' writes and
 /// linearizable reads take a few round trips. That includes the time in which it hands over its
 /// leadership, and cannot store the next term.
+///
+/// A leader that retains hardly any log may purge an entry before it is sent. No member can hide
+/// that it needs a snapshot and cannot store one, so the check ends there.
 public record SlowDisksAreInvisible(SimulatedCluster cluster, RandomGenerator random)
         implements Property {
     /// A write through a follower takes six messages, and a handover as many again. The rest is for
@@ -58,7 +61,7 @@ public record SlowDisksAreInvisible(SimulatedCluster cluster, RandomGenerator ra
                 .control()
                 .forgetWrites("apply"); // It may have restored a snapshot.
         slow.host().machine().hangDisk();
-        for (var end = world.now() + STALL_NANOS; world.now() < end; ) {
+        for (var end = world.now() + STALL_NANOS; world.now() < end && !needsSnapshot(slow); ) {
             call(client, slow, KVGrpc.getPutMethod(), PutRequest.newBuilder().setKey(KEY).build());
             call(
                     client,
@@ -85,6 +88,12 @@ public record SlowDisksAreInvisible(SimulatedCluster cluster, RandomGenerator ra
                                         && member.running().member().store().refusal() == null);
     }
 
+    private boolean needsSnapshot(SimulatedServer slow) {
+        var leader = cluster.leader();
+        return leader != null
+                && leader.state().log().purged().index() > slow.state().lastEntry().index();
+    }
+
     /// A full store rejects a put, which is a response too.
     private <Q, A> void call(
             SimulatedApiClient client,
@@ -101,8 +110,10 @@ public record SlowDisksAreInvisible(SimulatedCluster cluster, RandomGenerator ra
                         * (hardware.network().meanNanos()
                                 + 2 * hardware.processing().run().meanNanos()
                                 + hardware.processing().diskRun().meanNanos());
-        if (!cluster.world().runUntil(() -> !ends.isEmpty(), nanos)
-                || ends.getFirst().getCode() == Status.Code.UNAVAILABLE) {
+        var isServed =
+                cluster.world().runUntil(() -> !ends.isEmpty(), nanos)
+                        && ends.getFirst().getCode() != Status.Code.UNAVAILABLE;
+        if (!isServed && !needsSnapshot(slow)) {
             cluster.world()
                     .fail(
                             getClass(),
