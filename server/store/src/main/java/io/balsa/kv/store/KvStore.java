@@ -171,7 +171,7 @@ public final class KvStore
     private static final long DELTA_REVISION_BYTES = 64;
 
     /// Increment whenever the digest of an unchanged state changes.
-    private static final int DIGEST_FORMAT = 10;
+    private static final int DIGEST_FORMAT = 11;
 
     private final RevisionFiles files;
     private final Upkeep upkeep;

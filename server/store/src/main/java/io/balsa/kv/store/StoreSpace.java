@@ -20,6 +20,9 @@ import java.util.function.ToLongFunction;
 /// How much space a store takes, and whether it may take more. Sizes are logical and limits are
 /// replicated, so all members reject the same writes. Each voter has a quota of its own. Puts are
 /// rejected once so many are reached that the other voters are no majority: 1 of 2, 2 of 3, 3 of 5.
+/// While a disk is nearly full, absent voters count too: puts would otherwise fill a disk that the
+/// majority needs even for a compaction.
+///
 /// The store knows the voters only by their [#quotas], which include [Quota#UNKNOWN] ones. Confined
 /// to the apply thread, except where noted.
 public final class StoreSpace {
@@ -173,19 +176,22 @@ public final class StoreSpace {
 
     void setQuotas(SortedMap<MemberId, Quota> all) {
         quotas = Collections.unmodifiableSortedMap(all);
-        var fullDisks = all.values().stream().filter(Quota::isDiskFull).count();
+        var isAnyDiskFull = all.values().stream().anyMatch(Quota::isDiskFull);
+        var unusableDisks =
+                all.values().stream()
+                        .filter(quota -> quota.isDiskFull() || quota.isAbsent())
+                        .count();
         effective =
                 new Quota(
                         effective(Quota::bytes),
                         effective(Quota::indexBytes),
-                        fullDisks >= blockingVoters());
+                        isAnyDiskFull && unusableDisks >= blockingVoters());
         quotasDigest = 0;
         all.forEach((member, quota) -> {
             quotasDigest = StateHash.mix(quotasDigest, member.value());
             quotasDigest = StateHash.mix(quotasDigest, quota.bytes());
-            quotasDigest =
-                    StateHash.mix(
-                            quotasDigest, 2 * quota.indexBytes() + (quota.isDiskFull() ? 1 : 0));
+            var flags = (quota.isAbsent() ? 2 : 0) + (quota.isDiskFull() ? 1 : 0);
+            quotasDigest = StateHash.mix(quotasDigest, 4 * quota.indexBytes() + flags);
         });
     }
 
@@ -225,7 +231,7 @@ public final class StoreSpace {
                 problem = own;
             }
         }
-        if (rejectsPuts || reached < blockingVoters()) {
+        if (rejectsPuts || (reached < blockingVoters() && !effective.isDiskFull())) {
             member = null;
             problem = rejectsPuts ? Problem.ALARM_RAISED : null;
         }

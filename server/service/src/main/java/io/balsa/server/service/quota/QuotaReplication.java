@@ -9,6 +9,7 @@ import io.balsa.kv.store.model.Quota;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.RuntimeSwitches;
+import io.balsa.raft.model.FollowerProgress.Phase;
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
@@ -20,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -32,7 +33,8 @@ import java.util.stream.Stream;
 ///
 /// The store counts the voters by their quotas. So the leader adds [Quota#UNKNOWN] for each voter
 /// that has none, and removes those of former voters. A voter replicates its own only once all are
-/// counted, because it would otherwise stop the others.
+/// counted, because it would otherwise stop the others. While a disk is nearly full, the leader
+/// also marks the voters that it cannot replicate to. Each removes that mark when it is back.
 ///
 /// A learner has no quota that counts. It declines its automatic promotion until it has applied the
 /// store and found that it fits. If it cannot hold a store that the voters can, it fails, rather
@@ -46,6 +48,9 @@ public final class QuotaReplication {
     private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
     private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(1);
 
+    /// A shorter absence may be that of a new leader's first probe.
+    private static final int ABSENT_POLLS = 10;
+
     private final ReplicatedStore store;
     private final Supplier<Quota> settings;
     private final UpkeepTask upkeep;
@@ -58,6 +63,7 @@ public final class QuotaReplication {
     private boolean hasWarned;
 
     // Confined to the scheduler thread.
+    private final Map<MemberId, Integer> absentPolls = new TreeMap<>();
     private long loggedBytes;
     private @Nullable Problem logged;
 
@@ -97,7 +103,8 @@ public final class QuotaReplication {
             return store.catchUp();
         }
         var quotas = store.quotas();
-        var corrections = corrections(quotas, state);
+        var corrections =
+                Stream.concat(corrections(quotas, state), absences(quotas, state)).toList();
         if (!corrections.isEmpty() && state.member().equals(state.leader())) {
             return CompletableFuture.allOf(
                     corrections.stream()
@@ -181,7 +188,7 @@ public final class QuotaReplication {
     }
 
     /// The commands that make `quotas` list exactly the voters.
-    private static List<SetQuota> corrections(Map<MemberId, Quota> quotas, RaftState state) {
+    private static Stream<SetQuota> corrections(Map<MemberId, Quota> quotas, RaftState state) {
         var added =
                 state.membership().voters().stream()
                         .filter(voter -> !quotas.containsKey(voter))
@@ -191,7 +198,30 @@ public final class QuotaReplication {
                         .filter(member -> !state.membership().isVoter(member))
                         .filter(member -> !state.committed().membership().isVoter(member))
                         .map(member -> new SetQuota(member, Quota.NONE));
-        return Stream.concat(added, removed).toList();
+        return Stream.concat(added, removed);
+    }
+
+    /// The commands that mark absent voters, if that matters.
+    private Stream<SetQuota> absences(Map<MemberId, Quota> quotas, RaftState state) {
+        absentPolls.keySet().retainAll(state.followers().keySet());
+        state.followers()
+                .forEach((member, follower) -> {
+                    if (follower.progress().phase() == Phase.REPLICATING) {
+                        absentPolls.remove(member);
+                    } else {
+                        absentPolls.merge(
+                                member, 1, (polls, _) -> Math.min(polls + 1, ABSENT_POLLS));
+                    }
+                });
+        if (quotas.values().stream().noneMatch(Quota::isDiskFull)) {
+            return Stream.empty();
+        }
+        return quotas.entrySet().stream()
+                .filter(each -> state.membership().isVoter(each.getKey()))
+                .filter(each -> absentPolls.getOrDefault(each.getKey(), 0) == ABSENT_POLLS)
+                .filter(each ->
+                        !each.getValue().isAbsent() && !each.getValue().equals(Quota.UNKNOWN))
+                .map(each -> new SetQuota(each.getKey(), each.getValue().absent()));
     }
 
     private void logChange() {

@@ -77,7 +77,7 @@ import java.util.stream.Stream;
 ///     revoke     = id:number
 ///     renew      = count:number id:number…
 ///     checkpoint = count:number (id:number renewals:number millis:number)…
-///     quota      = member:number bytes:number index:number isDiskFull:number
+///     quota      = member:number bytes:number index:number isDiskFull:number isAbsent:number
 ///     publish    = member:number name:bytes count:number url:bytes…
 ///     peerUrls   = member:number count:number url:bytes…
 ///     forget     = member:number
@@ -307,6 +307,7 @@ public final class CommandFormat {
         writer.number(quota.bytes());
         writer.number(quota.indexBytes());
         writer.number(quota.isDiskFull() ? 1 : 0);
+        writer.number(quota.isAbsent() ? 1 : 0);
     }
 
     private static void writeMember(CommandWriter writer, ChangeMember change) {

@@ -115,7 +115,7 @@ public final class CommandReader {
             case CommandFormat.CHANGE_AUTH -> new ChangeAuth(AuthChangeFormat.read(this));
             case CommandFormat.EXTEND_TOKENS -> extendTokens();
             case CommandFormat.SET_QUOTA ->
-                    new SetQuota(member(), new Quota(number(), number(), isSet()));
+                    new SetQuota(member(), new Quota(number(), number(), isSet(), isSet()));
             case CommandFormat.REJECT_PUTS -> new RejectPuts(isSet());
             case CommandFormat.RAISE_VERSION -> raiseVersion();
             case CommandFormat.MARK_TIME ->

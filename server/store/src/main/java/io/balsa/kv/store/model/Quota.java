@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /// @param bytes the limit on `StoreSpace.sizeBytes`; 0 for none
 /// @param indexBytes the limit on `StoreSpace.indexBytes`; 0 for none
 /// @param isDiskFull whether the member's disk is nearly full, whatever the store's size
-public record Quota(long bytes, long indexBytes, boolean isDiskFull) {
+/// @param isAbsent whether the leader cannot replicate to it, so that its disk is of no use
+public record Quota(long bytes, long indexBytes, boolean isDiskFull, boolean isAbsent) {
     /// No limits.
     public static final Quota NONE = new Quota(0, 0);
 
@@ -16,6 +17,15 @@ public record Quota(long bytes, long indexBytes, boolean isDiskFull) {
 
     public Quota(long bytes, long indexBytes) {
         this(bytes, indexBytes, false);
+    }
+
+    public Quota(long bytes, long indexBytes, boolean isDiskFull) {
+        this(bytes, indexBytes, isDiskFull, false);
+    }
+
+    /// The same limits, of a member that is absent.
+    public Quota absent() {
+        return new Quota(bytes, indexBytes, isDiskFull, true);
     }
 
     /// The limit that a store of this size has reached, or null.

@@ -134,7 +134,9 @@ final class StateReader {
     private SortedMap<MemberId, Quota> quotas() throws IOException {
         var quotas = new TreeMap<MemberId, Quota>();
         for (var left = in.readCount(); left > 0; left--) {
-            quotas.put(member(), new Quota(in.readLong(), in.readLong(), in.readBoolean()));
+            quotas.put(
+                    member(),
+                    new Quota(in.readLong(), in.readLong(), in.readBoolean(), in.readBoolean()));
         }
         return quotas;
     }

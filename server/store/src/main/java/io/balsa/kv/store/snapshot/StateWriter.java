@@ -32,7 +32,8 @@ import java.util.function.Consumer;
 ///              history sizes u32, each: lastEnd u64, bytes u64, indexBytes u64
 ///              clusterVersion u32, flags u8 (1: rejects puts, 2: needs a bump), backupState
 ///              time marks u32, each: revision u64, afterMillis u64, untilMillis u64
-///              quotas u32, each: member u64, bytes u64, indexBytes u64, isDiskFull u8
+///              quotas u32, each: member u64, bytes u64, indexBytes u64, isDiskFull u8,
+///                  isAbsent u8
 ///              members u32, each: member u64, name, client URLs u32, each: URL
 ///                                 peer URLs u32, each: URL
 ///              owners u32, each: name, evicted, tombstones u32, each: name
@@ -118,6 +119,7 @@ final class StateWriter {
             data.writeLong(quota.getValue().bytes());
             data.writeLong(quota.getValue().indexBytes());
             data.writeBoolean(quota.getValue().isDiskFull());
+            data.writeBoolean(quota.getValue().isAbsent());
         }
         members(header.members());
         data.writeInt(header.sessions().size());

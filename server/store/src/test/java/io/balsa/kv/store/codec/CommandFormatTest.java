@@ -80,8 +80,8 @@ class CommandFormatTest {
                 .isEqualTo("0205d804");
         assertThat(read("0205d804")).isEqualTo(compact);
         assertThat(HexFormat.of().formatHex(CommandFormat.encode(quota).array()))
-                .isEqualTo("020c06d8040402");
-        assertThat(read("020c06d8040402")).isEqualTo(quota);
+                .isEqualTo("020c06d804040200");
+        assertThat(read("020c06d804040200")).isEqualTo(quota);
     }
 
     @Test

@@ -107,6 +107,12 @@ public final class NoSpaceIsEnforced implements Property {
             hasOverflowed &= ledger.store().space().hasOverflowed();
         }
         var withSpace = quotas.values().stream().filter(quota -> !isReached(quota)).count();
+        if (quotas.values().stream().anyMatch(Quota::isDiskFull)) {
+            var withDisk =
+                    quotas.values().stream()
+                            .filter(quota -> !quota.isDiskFull() && !quota.isAbsent());
+            withSpace = Math.min(withSpace, withDisk.count());
+        }
         var after =
                 new State(
                         isRaised,

@@ -138,6 +138,28 @@ class SpaceQuotaTest {
         assertThat(client.put("key", "value")).isEqualTo(3);
     }
 
+    /// Otherwise the puts would fill it, and then not even a compaction could be committed.
+    @Test
+    void oneNearlyFullDiskRaisesTheAlarmWhileTheMajorityNeedsIt() {
+        var servers = members.three(SMALL_FILES);
+        var leader = members.leader(servers);
+        var absent = members.followers(servers).getFirst();
+        var small = members.followers(servers).getLast();
+        var client = new StoreClient(members, leader);
+        small.disk().limitCapacity(small.disk().usedBytes() + (4 << 20));
+        members.advance(Duration.ofSeconds(2));
+        absent.crash();
+        members.advance(Duration.ofSeconds(3));
+
+        assertThatThrownBy(() -> put(client, 600, VALUE)).hasMessage(FULL);
+        assertThat(membersWithAlarm(leader)).containsExactly(small.id().value());
+        client.deleteAll();
+
+        absent.start();
+        members.await(() -> membersWithAlarm(leader).isEmpty());
+        client.put("key", "value");
+    }
+
     @Test
     void oneSmallHeapOfThreeIsTheProblemOfItsMemberUntilItRestartsWithMore() {
         var servers = startWithSmallHeaps(3);
