@@ -190,7 +190,9 @@ public final class LeaseClock implements LeaseListener {
             return;
         }
         var ttl = expiry.lease.ttlMillis();
-        var left = Math.min(expiry.remainingMillisMax(), expiry.deadline + outage.toMillis() - now);
+        var left =
+                Math.clamp(
+                        expiry.deadline + outage.toMillis() - now, 0, expiry.remainingMillisMax());
         var wanted = Math.clamp(outage.toMillis(), Math.min(ttl / 2, GRACE_MILLIS_MIN), ttl);
         var grace = Math.clamp(wanted - left, 0, ttl - expiry.graceUsedMillis);
         expiry.graceUsedMillis += grace;

@@ -165,6 +165,17 @@ class LeaseClockTest {
         assertThat(expired()).containsExactly(new Remaining(1, 0, 0));
     }
 
+    /// The last heartbeat of a leader that has stopped may arrive after the deadline.
+    @Test
+    void aLeaseThatNoLeaderHasExpiredGetsItsWholeGracePeriod() {
+        clock.onUpdated(lease(1, 2_000));
+        runUntil(2_500);
+
+        elect(30_000);
+
+        assertThat(clock.remainingMillis(1)).hasValue(2_000);
+    }
+
     @Test
     void aNewTermWithAnOldContactGivesNoGraceOnTopOfTheOutage() {
         clock.onUpdated(lease(1, 20_000));
