@@ -26,9 +26,9 @@ record JoinCheck(
     /// Members that have added themselves may never start.
     private static final int AWAITING_PROMOTION_MAX = 2;
 
-    /// The member at the caller's address, if the caller may take its id: it has never started or,
-    /// with autopilot, is a learner of the same name that has stopped. That makes the request
-    /// idempotent. Null if there is none.
+    /// The member at the caller's address, if the caller may take its id: it has never started, or
+    /// is a learner of the same name that has stopped. That makes the request idempotent. Null if
+    /// there is none.
     @Nullable MemberId unusedId() {
         return membership.members().stream()
                 .filter(this::hasAddress)
@@ -37,11 +37,13 @@ record JoinCheck(
                 .orElse(null);
     }
 
+    /// Without autopilot, only one whose name a member with autopilot has reserved.
     private boolean isStoppedLearner(MemberId id) {
-        return autopilot.settings().isEnabled()
-                && hasName(id)
+        return hasName(id)
                 && !membership.isVoter(id)
-                && !autopilot.responds(id);
+                && (autopilot.settings().isEnabled()
+                        ? !autopilot.responds(id)
+                        : membership.promotable().contains(id));
     }
 
     boolean isUnnamed(MemberId id) {

@@ -127,6 +127,20 @@ class ClusterJoinTest {
         assertThat(process.refusal()).contains(message);
     }
 
+    /// The response to its first request may be lost, and the next member may lack autopilot.
+    @Test
+    void aProcessWhoseNameIsReservedGetsItsIdAgainWithoutAutopilot() {
+        var servers = members.three(Map.of("autopilot.enabled", "true"));
+        awaitNames(servers.getFirst(), 3);
+        var first = joined(add(servers, "z", OWN, ""));
+        for (var server : servers) {
+            server.configure(VirtualMembers.settings((int) server.id().value(), 3, Map.of()));
+            members.restart(server);
+        }
+
+        assertThat(joined(add(servers, "z", OWN, ""))).isEqualTo(first);
+    }
+
     @Test
     void anAddedMemberLearnsItsIdWhileAnotherMemberIsDown() {
         var servers = members.three();
