@@ -40,7 +40,11 @@ public record ClusterSettings(
         drawn.put("limits.watch_progress_interval_ms", random.nextLong(100, 2_000));
         if (random.nextBoolean()) {
             drawn.put("raft.max_payload_entries", random.nextInt(1, 20));
-            drawn.put("internal.in_flight_messages_max", random.nextInt(1, 8));
+        }
+        // A follower whose disk is slow sends receipts by its own window, for the leader's.
+        var shared = new SplittableRandom(~seed).split();
+        if (shared.nextBoolean()) {
+            drawn.put("internal.in_flight_messages_max", shared.nextInt(1, 8));
         }
         if (random.nextInt(3) > 0) {
             drawn.put("snapshot.entries_max", random.nextInt(10, 100));
