@@ -281,8 +281,37 @@ final class ChaosCluster {
                     "member %d joins".formatted(slot.id()),
                     () -> admin().addLearner(learner, Promotion.AUTOMATIC));
         }
-        Polling.untilTrue("all members are ready", RECOVERY_TIMEOUT, this::isReady);
+        Polling.untilTrue(
+                "all members are ready",
+                RECOVERY_TIMEOUT,
+                () -> isReady() || (hasCompactedForSpace() && isReady()));
         awaitPuts();
+    }
+
+    /// A member that is behind may have no space to catch up, so an operator does not wait for it.
+    private boolean hasCompactedForSpace() {
+        if (slots.values().stream().noneMatch(MemberSlot::isShortOfSpace)
+                || putFailure().filter(this::isCausedByHistory).isEmpty()) {
+            return false;
+        }
+        try {
+            compact();
+            return true;
+        } catch (CallFailure _) {
+            return false;
+        }
+    }
+
+    private void compact() {
+        var keys = root.keys();
+        try {
+            keys.compact(keys.range(KeyRange.of(PROBE)).origin().revision());
+            System.out.println("compacted the history, which had filled a disk");
+        } catch (CallFailure failure) {
+            if (failure.reason() != FailureReason.COMPACTED) {
+                throw failure;
+            }
+        }
     }
 
     /// If the history has filled a disk, follows the runbook for `NOSPACE`: one compaction.
@@ -291,13 +320,9 @@ final class ChaosCluster {
                 "a put is accepted, or the history has filled a disk",
                 RECOVERY_TIMEOUT,
                 () -> putFailure().map(this::isCausedByHistory).orElse(true));
-        var keys = root.keys();
         if (putFailure().filter(this::isCausedByHistory).isPresent()) {
-            retry(
-                    "the history is compacted",
-                    () -> keys.compact(keys.range(KeyRange.of(PROBE)).origin().revision()));
-            System.out.println("compacted the history, which had filled a disk");
-            retry("a put is accepted after the compaction", () -> keys.put(PROBE, ""));
+            retry("the history is compacted", this::compact);
+            retry("a put is accepted after the compaction", () -> root.keys().put(PROBE, ""));
         }
     }
 

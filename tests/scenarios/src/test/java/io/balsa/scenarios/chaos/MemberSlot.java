@@ -79,6 +79,7 @@ final class MemberSlot {
                 .set("internal.log_retention_entries", 500)
                 .set("internal.log_retention_bytes", 4 << 20)
                 .set("internal.log_segment_bytes", 1 << 20)
+                .set("internal.file_bytes", 4 << 20)
                 .set("snapshot.entries_max", 2_000)
                 .set("snapshot.bytes_max", 16 << 20)
                 .set("storage.log", usesRocksDb() ? "rocksdb" : "segmented");
