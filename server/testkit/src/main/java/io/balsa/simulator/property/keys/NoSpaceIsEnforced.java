@@ -4,7 +4,6 @@ import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.CommandRules;
 import io.balsa.kv.store.model.KvResult;
-import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.raft.model.MemberId;
@@ -78,7 +77,8 @@ public final class NoSpaceIsEnforced implements Property {
     private void onCommit(Ledger.Commit commit) {
         var before = states.getLast();
         if (commit.result() instanceof KvResult.Rejected(_, var problem)) {
-            if (problem == Problem.STORE_FULL
+            // After an overflow, the cause is that of the first voter without space.
+            if (problem.noSpaceCause() != null
                     && !isRepetition(commit.command())
                     && !before.isFull()) {
                 onOverflow(commit.command());
