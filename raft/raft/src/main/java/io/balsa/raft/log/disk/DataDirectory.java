@@ -446,8 +446,10 @@ public final class DataDirectory implements AutoCloseable {
                 Pattern.compile("cluster = (\\p{XDigit}{16})\nmember = (\\d+)\ngroup = (\\d+)\n");
 
         String text() {
-            var lines = "%sversion = %s\ncluster = %016x\nmember = %s\ngroup = %s\n";
-            return sealed(lines.formatted(TITLE, version, clusterId, member, group)).repeat(2);
+            var lines =
+                    "%sversion = %s\ncluster = %016x\nmember = %s\ngroup = %s\n"
+                            .formatted(TITLE, version, clusterId, member, group);
+            return sealed(lines).repeat(2);
         }
 
         private static String sealed(String lines) {
