@@ -122,6 +122,29 @@ class ContinuousBackupTest {
         }
     }
 
+    /// An upload's last object has the time at which it began, and the others those of later marks.
+    @Test
+    void aRestoreToTheTimeOfAnObjectHasItsChanges() throws IOException {
+        members.cluster().tune(tuning -> tuning.withBackupObjectBytes(1_000));
+        objects.setConditions(new Conditions(new Delay(30_000_000, 20_000_000), 0));
+        var server = members.alone(BACKUP);
+        for (var round = 0; round < 5; round++) {
+            for (var before = namesIn("changes"); namesIn("changes").equals(before); ) {
+                put(server, "k", "x".repeat(600));
+                members.advance(Duration.ofMillis(20));
+            }
+            advanceSeconds(13);
+        }
+
+        var names = objects.archive(timeline).branches().getFirst().changes();
+        assertThat(names.stream().map(ObjectName::millis).toList())
+                .isNotEqualTo(names.stream().map(ObjectName::millis).sorted().toList());
+        for (var name : names) {
+            assertThat(restore(new Time(name.time())).revision())
+                    .isGreaterThanOrEqualTo(name.revision());
+        }
+    }
+
     @Test
     void anIdleClusterUploadsNothing() {
         var server = members.alone(BACKUP);

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -242,7 +243,8 @@ public final class BackupReader {
                                             .map(i -> "" + names.get(i).revision())
                                             .collect(joining(", "))));
         }
-        var before = names.get(candidates.getFirst());
+        // The last object of an upload has the time at which it began, so times need not increase.
+        var before = names.get(Collections.max(candidates));
         var goal = new Goal(before.revision(), before.number(), null);
         var previous = before;
         for (var next : branch.changesAfter(before)) {
