@@ -232,7 +232,7 @@ public final class ClusterFaults {
     private @Nullable Runnable inject(Incident incident) {
         var random = new SplittableRandom(incident.seed());
         if (!(incident.kind() instanceof ServerFault kind)) {
-            return faults.inject((Fault) incident.kind(), incident.nanos(), random);
+            return faults.inject((Fault) incident.kind(), random);
         }
         var victim = faults.victim(random);
         return switch (kind) {

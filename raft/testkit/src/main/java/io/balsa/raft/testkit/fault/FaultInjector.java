@@ -31,9 +31,8 @@ public final class FaultInjector<M extends FaultTarget> {
 
     /// Returns the repair, or null if the fault is not possible now.
     ///
-    /// @param nanos how long it is going to last
     /// @param random decides the victim and all details
-    public @Nullable Runnable inject(Fault fault, long nanos, RandomGenerator random) {
+    public @Nullable Runnable inject(Fault fault, RandomGenerator random) {
         var victim = victim(random);
         return switch (fault) {
             case CRASH -> crash(victim, random);
@@ -43,7 +42,7 @@ public final class FaultInjector<M extends FaultTarget> {
             case PAUSE -> pause(victim);
             case PARTITION -> network.split(victim, random);
             case ONE_WAY_PARTITION -> network.cutOneWay(victim, random);
-            case REFUSED_CONNECTIONS -> network.refuse(victim, nanos, random);
+            case REFUSED_CONNECTIONS -> network.refuse(victim, random);
             case LOSSY_NETWORK -> network.degrade(random);
             case SLOW_LINKS -> network.slowDown(victim, random);
             case SLOW_DISK -> slowDisk(victim);

@@ -8,6 +8,7 @@ import io.balsa.raft.testkit.world.NetworkConditions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 
 /// The faults of the network between members. Each method returns the repair, which leaves the
@@ -70,13 +71,16 @@ public final class NetworkFaults<M extends FaultTarget> {
     }
 
     /// Sometimes messages still pass, as if they had been delayed.
-    Runnable refuse(M victim, long nanos, RandomGenerator random) {
+    Runnable refuse(M victim, RandomGenerator random) {
         var one = List.of(victim);
         var refused = random.nextBoolean() ? allBut(one) : anyOf(allBut(one), random);
-        refused.forEach(each -> cluster.network().refuse(each.id(), victim.id(), nanos));
-        return cut(
-                "%s cannot connect to %s".formatted(refused, one),
-                random.nextInt(4) > 0 ? between(one, refused) : List.of());
+        var lasts = new AtomicBoolean(true);
+        refused.forEach(each -> cluster.network().refuse(each.id(), victim.id(), lasts::get));
+        var repair =
+                cut(
+                        "%s cannot connect to %s".formatted(refused, one),
+                        random.nextInt(4) > 0 ? between(one, refused) : List.of());
+        return FaultInjector.all(List.of(repair, () -> lasts.set(false)));
     }
 
     private List<M> allBut(List<M> some) {

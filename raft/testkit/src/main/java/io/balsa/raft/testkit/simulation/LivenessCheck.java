@@ -149,11 +149,11 @@ final class LivenessCheck<R> {
 
     private void breakLink(SimulatedMember<R> leader, SimulatedMember<R> follower) {
         var term = leader.state().term();
-        var nanos = 2 * scenario.timing().electionMaxNanos();
+        var until = time.now() + 2 * scenario.timing().electionMaxNanos();
         group.network().cut(leader.id(), follower.id());
         group.network().cut(follower.id(), leader.id());
-        group.network().refuse(follower.id(), leader.id(), nanos);
-        time.runUntil(time.now() + nanos);
+        group.network().refuse(follower.id(), leader.id(), () -> time.now() < until);
+        time.runUntil(until);
         group.network().heal();
         time.runUntil(time.now() + 2 * scenario.timing().heartbeatNanos());
         if (group.leader() != leader || leader.state().term() != term) {

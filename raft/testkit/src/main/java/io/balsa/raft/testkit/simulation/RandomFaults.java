@@ -57,7 +57,7 @@ public final class RandomFaults {
         var isLong = fault == Fault.BAD_CLOCK || random.nextInt(4) == 0;
         var meanNanos = (isLong ? LONG_OUTAGE_TIMEOUTS : 1) * scenario.timing().electionMaxNanos();
         var nanos = new Delay(0, meanNanos).draw(random);
-        var repair = faults.inject(fault, nanos, random);
+        var repair = faults.inject(fault, random);
         if (repair != null) {
             coverage.count("fault " + fault);
             faults.repairAfter(nanos, repair);

@@ -140,13 +140,12 @@ public final class SimulatedNetwork {
         }
     }
 
-    /// `from` loses its connections to `to`, and fails to reconnect for `nanos`, although `to` may
-    /// be running. Messages still pass unless there is a cut, as if they had been delayed.
-    public void refuse(MemberId from, MemberId to, long nanos) {
-        var until = time.now() + nanos;
+    /// `from` loses its connections to `to`, and fails to reconnect while that `lasts`, although
+    /// `to` may be running. Messages still pass unless there is a cut, as if they had been delayed.
+    public void refuse(MemberId from, MemberId to, BooleanSupplier lasts) {
         for (var link : links.values()) {
             if (link.member().equals(from)) {
-                disconnect(link, to, () -> time.now() < until);
+                disconnect(link, to, lasts);
             }
         }
     }
