@@ -568,7 +568,8 @@ public final class SimulatedServer implements FaultTarget {
             kill();
             world.time().after(RESTART_NANOS, this::start);
         } else if (String.valueOf(cause).contains("MiB of disk space are free")
-                && disk().freeBytes() < (1 << 20)) {
+                && disk().capacityBytesMin() - disk().usedBytes() < (1 << 20)) {
+            // Space may have been freed since the member has measured it.
             narrate("stops as a learner because its disk is full");
             kill();
             world.time().after(RESTART_NANOS, this::start);

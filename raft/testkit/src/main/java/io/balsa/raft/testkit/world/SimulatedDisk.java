@@ -25,6 +25,7 @@ public final class SimulatedDisk implements Disk {
     private final PowerSupply power;
     private final NavigableMap<String, FileContents> files = new TreeMap<>();
     private long capacityBytes = Long.MAX_VALUE;
+    private long capacityBytesMin = Long.MAX_VALUE;
     private ReadFaults readFaults = ReadFaults.NONE;
     private boolean failsNextSync;
     private boolean keepsPageCache;
@@ -238,6 +239,12 @@ public final class SimulatedDisk implements Disk {
     /// Rejects new files if the total size would exceed `bytes`.
     public void limitCapacity(long bytes) {
         capacityBytes = bytes;
+        capacityBytesMin = Math.min(capacityBytesMin, bytes);
+    }
+
+    /// The smallest capacity that it has ever had.
+    public long capacityBytesMin() {
+        return capacityBytesMin;
     }
 
     /// Adds random faults to reads from now on. The data on the disk stays intact.
