@@ -162,8 +162,14 @@ public final class MembershipWorkload implements Workload {
 
     // ---- Joining without an id ----
 
-    /// As after `etcdctl member add`.
+    /// As after `etcdctl member add`, unless the end of a fault has started it with its id.
     private void startAsAdded(SimulatedServer machine) {
+        if (!machine.hasProcess()) {
+            join(machine, () -> settingsAsAdded(machine), () -> {});
+        }
+    }
+
+    private Map<String, String> settingsAsAdded(SimulatedServer machine) {
         var list =
                 cluster.members().stream()
                         .map(each ->
@@ -173,14 +179,15 @@ public final class MembershipWorkload implements Workload {
                                                 each.config().node().advertised()))
                         .collect(joining(","));
         var name = machine.config().name(); // As in the list, even if an upgrade renames it.
-        var way =
-                Map.of("cluster.initial_members", list, "cluster.join", "true", "node.name", name);
-        join(machine, way, () -> {});
+        return Map.of("cluster.initial_members", list, "cluster.join", "true", "node.name", name);
     }
 
     /// Starts a machine without its id. It is restarted at random until it has one, and from then
     /// on runs with that id in its settings.
-    private void join(SimulatedServer machine, Map<String, String> way, Runnable onJoined) {
+    ///
+    /// @param way names the present machines, since all earlier ones may leave before it has joined
+    private void join(
+            SimulatedServer machine, Supplier<Map<String, String>> way, Runnable onJoined) {
         var identity = machine.identity();
         var usual = context.settings().of(machine.id().value(), 0);
         usual.put("node.name", machine.config().name()); // An upgrade may have renamed it.
@@ -196,7 +203,7 @@ public final class MembershipWorkload implements Workload {
             }
             usual.keySet()
                     .removeIf(key -> key.matches("node.node_id|cluster.(peers|join|bootstrap)"));
-            usual.putAll(way);
+            usual.putAll(way.get());
             machine.configure(usual);
             machine.start();
             var nanos = context.drawNanos(context.oneIn(3) ? 5 : 200);
@@ -220,17 +227,19 @@ public final class MembershipWorkload implements Workload {
                 property.onRequest(List.of(Kind.ADDITION.of(id)), List.of(Kind.PROMOTION.of(id)));
         joiner = machine;
         irremovable.add(id);
-        var addresses =
-                cluster.members().stream()
-                        .map(each -> each.config().node().advertised().toString())
-                        .collect(joining(","));
         join(
                 machine,
-                Map.of("cluster.join_addrs", addresses),
+                () -> Map.of("cluster.join_addrs", peerAddresses()),
                 () -> {
                     report.accept(Outcome.ACKNOWLEDGED);
                     pause(this::next);
                 });
+    }
+
+    private String peerAddresses() {
+        return cluster.members().stream()
+                .map(each -> each.config().node().advertised().toString())
+                .collect(joining(","));
     }
 
     // ---- Making it ----
