@@ -74,6 +74,15 @@ class QuotaTest {
     }
 
     @Test
+    void aVoterIsStillAbsentAfterASnapshot() throws Exception {
+        var quota = new Quota(QUOTA, 1).absent();
+        store.apply(CommandFormat.encode(new SetQuota(SECOND, quota)));
+
+        assertThat(Snapshots.install(store.store, new KvStore()).space().quotas())
+                .containsEntry(SECOND, quota);
+    }
+
+    @Test
     void theSmallerQuotaOfTwoVotersAppliesAlsoAfterASnapshot() throws Exception {
         store.apply(CommandFormat.encode(new SetQuota(SECOND, new Quota(0, 1))));
         assertThat(store.apply(put("a"))).isEqualTo(full());

@@ -82,6 +82,8 @@ class CommandFormatTest {
         assertThat(HexFormat.of().formatHex(CommandFormat.encode(quota).array()))
                 .isEqualTo("020c06d804040200");
         assertThat(read("020c06d804040200")).isEqualTo(quota);
+        assertThat(read("020c06d804040202"))
+                .isEqualTo(new Command.SetQuota(MemberId.of(3), new Quota(300, 2, true).absent()));
     }
 
     @Test

@@ -22,6 +22,7 @@ import io.balsa.wire.v1.ClusterHealth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
@@ -29,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 
 /// `NOSPACE` comes before a majority's heap or disk is exhausted, says why, and ends by itself.
 class SpaceQuotaTest {
@@ -139,23 +141,29 @@ class SpaceQuotaTest {
     }
 
     /// Otherwise the puts would fill it, and then not even a compaction could be committed.
-    @Test
-    void oneNearlyFullDiskRaisesTheAlarmWhileTheMajorityNeedsIt() {
-        var servers = members.three(SMALL_FILES);
+    @ParameterizedTest
+    @CsvSource({"3, true", "3, false", "5, true", "5, false"})
+    void oneNearlyFullDiskRaisesTheAlarmWhileTheMajorityNeedsIt(int size, boolean crashes) {
+        var servers =
+                members.startAll(
+                        LongStream.rangeClosed(1, size)
+                                .mapToObj(id -> VirtualMembers.settings(id, size, SMALL_FILES))
+                                .toList());
         var leader = members.leader(servers);
-        var absent = members.followers(servers).getFirst();
+        var absent = members.followers(servers).subList(0, size / 2);
         var small = members.followers(servers).getLast();
         var client = new StoreClient(members, leader);
         small.disk().limitCapacity(small.disk().usedBytes() + (4 << 20));
         members.advance(Duration.ofSeconds(2));
-        absent.crash();
+        absent.forEach(crashes ? SimulatedServer::crash : members::separate);
         members.advance(Duration.ofSeconds(3));
 
         assertThatThrownBy(() -> put(client, 600, VALUE)).hasMessage(FULL);
         assertThat(membersWithAlarm(leader)).containsExactly(small.id().value());
         client.deleteAll();
 
-        absent.start();
+        absent.forEach(SimulatedServer::start);
+        members.cluster().peers().heal();
         members.await(() -> membersWithAlarm(leader).isEmpty());
         client.put("key", "value");
     }
