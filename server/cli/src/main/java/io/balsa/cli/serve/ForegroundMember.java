@@ -102,6 +102,7 @@ record ForegroundMember(
     /// Waits until the member has stopped.
     private void serve(Server server) {
         announceWhenReady(server);
+        HeapShrinker.start();
         if (exitsWhenRemoved) {
             shutDownWhenRemoved(server);
         }

@@ -141,8 +141,8 @@ class HostileLoadIT {
     /// The heap in use after a full garbage collection.
     private long liveHeapMebibytes(MemberProcess member) throws IOException {
         var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-        var commands =
-                Files.writeString(cluster.directory().resolve("jcmd"), "GC.run\nGC.heap_info\n");
+        var script = "GC.class_histogram\nGC.heap_info\n"; // GC.run would only start marking.
+        var commands = Files.writeString(cluster.directory().resolve("jcmd"), script);
         var kibibytes =
                 ShellCommand.run(List.of("" + jcmd, "" + member.pid(), "-f", "" + commands))
                         .lines()

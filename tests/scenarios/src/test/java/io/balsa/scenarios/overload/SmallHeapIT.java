@@ -29,6 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// A member with a heap of 256 MB and a quota of 4 GiB never runs out of memory.
 @Tag("nightly")
@@ -37,6 +38,8 @@ class SmallHeapIT {
     private static final int TXN_KEYS = 5_000;
     private static final ByteString FROM = copyFromUtf8("k");
     private static final ByteString END = copyFromUtf8("l");
+    private static final Pattern HEAP_BYTES =
+            Pattern.compile("jvm_memory_committed_bytes.area=.heap.. (\\S+)");
 
     @RegisterExtension private final Cluster cluster = new Cluster();
 
@@ -107,6 +110,28 @@ class SmallHeapIT {
         assertThat(joiner.log()).contains("this learner cannot hold the store");
         putKeys(TXN_KEYS);
         cluster.awaitResponse(member, "/health", 200, "\"health\":\"true\"");
+    }
+
+    /// The keys that stay keep G1 from freeing whole regions before it resizes the heap.
+    @Test
+    void givesBackTheHeapThatOldVersionsHaveTaken() throws Exception {
+        var peakBytes = 0.0;
+        for (var round = 1; heapBytes() > 0.85 * peakBytes; round++) {
+            assertThat(round).as("rounds in which the heap has not shrunk").isLessThan(1_000);
+            peakBytes = Math.max(peakBytes, heapBytes());
+            putKeys(TXN_KEYS);
+            var put = PutRequest.newBuilder().setKey(copyFromUtf8("stays" + round)).build();
+            var revision = kv.put(put).getHeader().getRevision();
+            if (round % 20 == 0) {
+                kv.compact(CompactionRequest.newBuilder().setRevision(revision).build());
+            }
+        }
+    }
+
+    private double heapBytes() throws InterruptedException {
+        var metric = HEAP_BYTES.matcher(member.http().get("/metrics").body());
+        assertThat(metric.find()).isTrue();
+        return Double.parseDouble(metric.group(1));
     }
 
     private void putKeys(int keys) {
