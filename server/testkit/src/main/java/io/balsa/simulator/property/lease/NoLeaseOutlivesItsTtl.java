@@ -56,6 +56,10 @@ public final class NoLeaseOutlivesItsTtl implements Property {
         final Map<SimulatedProcess, Long> appliedAt = new HashMap<>();
         int lateSamples;
 
+        /// The latest end without grace on any leader. Its followers cannot tell that it has been
+        /// interrupted, so they use up no grace until then.
+        double latestEnd;
+
         Renewal(Lease lease, long committedAt) {
             this.lease = lease;
             this.committedAt = committedAt;
@@ -101,6 +105,9 @@ public final class NoLeaseOutlivesItsTtl implements Property {
         leases.keySet().removeIf(id -> !cluster.ledger().isAlive(id));
         cluster.members().stream().filter(SimulatedServer::isUp).forEach(this::recordApplied);
         var leader = cluster.leader();
+        if (leader != null) {
+            leases.values().forEach(renewal -> recordEnd(renewal, leader.running().process()));
+        }
         if (leader != null && leader.state().term() != term) {
             term = leader.state().term();
             leaderSince = world.now();
@@ -122,6 +129,15 @@ public final class NoLeaseOutlivesItsTtl implements Property {
         }
     }
 
+    private void recordEnd(Renewal renewal, SimulatedProcess leader) {
+        var appliedAt = renewal.appliedAt.get(leader);
+        if (appliedAt != null) {
+            var ttl = (double) MILLISECONDS.toNanos(renewal.lease.ttlMillis());
+            var end = appliedAt + ttl + interruptions.nanosSince(leader, appliedAt);
+            renewal.latestEnd = Math.max(renewal.latestEnd, end);
+        }
+    }
+
     private static boolean canPropose(SimulatedServer leader) {
         return !leader.isStopping()
                 && !leader.running().process().control().isPaused()
@@ -140,7 +156,7 @@ public final class NoLeaseOutlivesItsTtl implements Property {
         var lost = (double) interruptions.nanosSince(process, appliedAt);
         var calmSince = (double) Math.max(stableSince, interruptions.lastEnd(process));
         var ownEnd = appliedAt + ttl + lost;
-        var graceEnd = Math.min(ownEnd + ttl, calmSince + Math.max(ttl / 2, lost));
+        var graceEnd = Math.min(renewal.latestEnd + ttl, calmSince + Math.max(ttl / 2, lost));
         var deadline =
                 Math.clamp(
                         Math.max(ownEnd, graceEnd),
