@@ -20,7 +20,7 @@ sealed interface Holdings {
     ///
     /// @param membership the latest that can be read; empty if there is none
     /// @param description what it tells others about its history
-    /// @param isBlank whether the member has never stored anything but its identity
+    /// @param isBlank whether the member has stored no entry, and heard of no other's term
     /// @param damage null if the log and the snapshot are intact
     /// @param superseded why the member must not serve again; empty if it may
     /// @param wasForced whether its last start had `cluster.force_new`

@@ -88,7 +88,7 @@ final class Opened {
                     && !ballot.repairing()) {
                 files.raiseCommitted(snapshot.last());
             }
-            var isBlank = last.index() == 0 && ballot.equals(Ballot.NONE) && damage == null;
+            var isBlank = last.index() == 0 && isOfBootstrap(ballot, identity) && damage == null;
             return stopped(identity, intact.membership(), isBlank, damage);
         } catch (CorruptLogException corrupt) {
             if (corrupt.isUnusable()) {
@@ -98,6 +98,13 @@ final class Opened {
         } catch (CorruptSnapshotException corrupt) {
             return damaged(identity, Kind.CORRUPT, corrupt.corruption());
         }
+    }
+
+    /// A bootstrap stores its ballot before its first entry. Term 1 never has a leader.
+    private static boolean isOfBootstrap(Ballot ballot, Identity identity) {
+        return ballot.unproven()
+                && !ballot.repairing()
+                && (ballot.term() <= 1 || identity.member().equals(ballot.votedFor()));
     }
 
     private boolean hasSnapshots() throws IOException {

@@ -271,10 +271,19 @@ class ClusterJoinTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void theFirstMemberStillBootstrapsAfterACrashDuringItsFirstStart(int size) {
-        for (var operations = 0; operations < 8; operations++) {
-            var others = new VirtualMembers(operations);
+        for (var seed = 0; seed < 96; seed++) {
+            var others = new VirtualMembers(seed);
             var first = others.add(VirtualMembers.settings(1, size, Map.of()));
-            first.startAndFail(operations);
+            var operations = seed % 24;
+            if (operations < 8) {
+                first.startAndFail(operations);
+            } else { // While it stores its ballot and the first entry.
+                first.start();
+                others.await(first::isUp);
+                first.disk().losePowerAfter(operations - 8, first::crash);
+                others.advance(Duration.ofMillis(50));
+                first.crash();
+            }
 
             first.start();
             for (var id = 2; id <= size; id++) {
