@@ -22,6 +22,7 @@ import io.balsa.server.service.lifecycle.Supervisor.Machine;
 import io.balsa.server.service.lifecycle.Supervisor.Storage;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.membership.ForcedMembership;
+import io.balsa.server.service.request.NotAMember;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -88,7 +89,10 @@ final class Opened {
                     && !ballot.repairing()) {
                 files.raiseCommitted(snapshot.last());
             }
-            var isBlank = last.index() == 0 && isOfBootstrap(ballot, identity) && damage == null;
+            var isBlank =
+                    last.index() == 0
+                            && NotAMember.isOfBootstrap(ballot, identity.member())
+                            && damage == null;
             return stopped(identity, intact.membership(), isBlank, damage);
         } catch (CorruptLogException corrupt) {
             if (corrupt.isUnusable()) {
@@ -98,13 +102,6 @@ final class Opened {
         } catch (CorruptSnapshotException corrupt) {
             return damaged(identity, Kind.CORRUPT, corrupt.corruption());
         }
-    }
-
-    /// A bootstrap stores its ballot before its first entry. Term 1 never has a leader.
-    private static boolean isOfBootstrap(Ballot ballot, Identity identity) {
-        return ballot.unproven()
-                && !ballot.repairing()
-                && (ballot.term() <= 1 || identity.member().equals(ballot.votedFor()));
     }
 
     private boolean hasSnapshots() throws IOException {

@@ -158,7 +158,7 @@ public final class Member implements AutoCloseable {
                         deadlines.timeoutNanos());
         this.login = new Login(store, passwords, tokens, runtime.random());
         this.pipeline =
-                new Pipeline(accessControl(tokens), admission, environment.audit(), runtime);
+                new Pipeline(accessControl(tokens, raft), admission, environment.audit(), runtime);
         this.membership = membership(electionNanos);
         this.watches = WatchHub.start(replica, events, settings.watches(), runtime);
         this.states =
@@ -271,12 +271,13 @@ public final class Member implements AutoCloseable {
                 QuotaSizing.fit(settings.quota(), DiskSpace.measureCapacity(replica.upkeep())));
     }
 
-    private AccessControl accessControl(UserTokens tokens) {
+    private AccessControl accessControl(UserTokens tokens, RaftSetup<?> raft) {
         var adminToken = environment.adminToken();
         var authenticator =
                 new Authenticator(tokens, adminToken, settings.access().commonNameIsUser());
         var rootPassword = RootPassword.start(settings.access().rootPassword(), login, scheduler);
-        return new AccessControl(store, authenticator, adminPolicy(), rootPassword);
+        var ballot = raft.environment().store().recovery().ballot();
+        return new AccessControl(store, authenticator, adminPolicy(), rootPassword, ballot);
     }
 
     private AdminPolicy adminPolicy() {

@@ -4,6 +4,7 @@ import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.command.Authorization;
 import io.balsa.kv.store.model.Problem;
+import io.balsa.raft.model.Ballot;
 import io.balsa.server.service.admission.Requester;
 import io.balsa.server.service.auth.Authenticator;
 import io.balsa.server.service.auth.Authenticator.AdminPolicy;
@@ -25,11 +26,14 @@ import java.net.SocketAddress;
 
 /// Decides who a client is, whose budget it is charged to, and whether it may make a request.
 /// Thread-safe.
+///
+/// @param recovered this member's ballot at startup
 public record AccessControl(
         ReplicatedStore store,
         Authenticator authenticator,
         AdminPolicy adminPolicy,
-        RootPassword rootPassword)
+        RootPassword rootPassword,
+        Ballot recovered)
         implements CallClassifier {
 
     Identity identify(CallerCredentials credentials) {
@@ -46,7 +50,7 @@ public record AccessControl(
     boolean canDecide(EndpointRules endpoint, Identity client) {
         return store.hasCaughtUp()
                 || (endpoint.access() == EndpointRules.Access.BOOTSTRAP
-                        && NotAMember.isBlank(store.state()))
+                        && NotAMember.isBlank(store.state(), recovered))
                 || (endpoint.access() == EndpointRules.Access.DIAGNOSIS && isAlwaysAdmin(client));
     }
 
@@ -63,7 +67,7 @@ public record AccessControl(
     @Nullable RequestFailure rejection(
             EndpointRules endpoint, Identity client, PermissionCheck ofRequest) {
         // A member that belongs to no cluster cannot enable authentication before its bootstrap.
-        if (rootPassword.isPending() && !NotAMember.isBlank(store.state())) {
+        if (rootPassword.isPending() && !NotAMember.isBlank(store.state(), recovered)) {
             return RequestFailure.rejected(
                     Reason.OVERLOADED, "authentication is being enabled: retry");
         }

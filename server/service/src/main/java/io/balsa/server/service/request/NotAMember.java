@@ -1,6 +1,8 @@
 package io.balsa.server.service.request;
 
 import io.balsa.raft.RaftState;
+import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.model.Role;
 import io.balsa.wire.v1.Reason;
@@ -34,8 +36,19 @@ public final class NotAMember {
     }
 
     /// Whether this member has never been in contact with a cluster.
-    public static boolean isBlank(RaftState state) {
-        return NO_CLUSTER.equals(rejectionReason(state)) && state.term() == 0;
+    ///
+    /// @param recovered its ballot at startup
+    public static boolean isBlank(RaftState state, Ballot recovered) {
+        var ownTerm = isOfBootstrap(recovered, state.member()) ? recovered.term() : 0;
+        return NO_CLUSTER.equals(rejectionReason(state)) && state.term() == ownTerm;
+    }
+
+    /// Whether a member without entries may have this ballot only from its own bootstrap, which
+    /// stores the ballot first. Term 1 never has a leader.
+    public static boolean isOfBootstrap(Ballot ballot, MemberId self) {
+        return ballot.unproven()
+                && !ballot.repairing()
+                && (ballot.term() <= 1 || self.equals(ballot.votedFor()));
     }
 
     /// Whether this member was removed and is not the leader anymore.

@@ -2,6 +2,7 @@ package io.balsa.server.net.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.model.Membership;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.simulator.cluster.SimulatedCluster;
@@ -9,8 +10,13 @@ import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /// Grows a cluster from one member to three through the compatibility routes.
 class ClusterGrowthTest {
@@ -158,5 +164,35 @@ class ClusterGrowthTest {
 
         assertThat(reply.at("/Ok/membership/nodes/4").isMissingNode()).isFalse();
         assertThat(joined.state().lastEntry().index()).isPositive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9})
+    void initCanBeRepeatedWhereverThePowerHasFailed(int operations) {
+        var first = members.threeUnbootstrapped().getFirst();
+        members.advance(Duration.ofSeconds(1));
+        first.disk().losePowerAfter(operations, first::crash);
+        var _ =
+                first.running()
+                        .member()
+                        .node()
+                        .membership()
+                        .bootstrap(
+                                Membership.ofVoters(
+                                        new TreeMap<>(
+                                                Map.of(
+                                                        first.id(),
+                                                        first.config()
+                                                                .node()
+                                                                .advertised()
+                                                                .toString()))));
+        members.advance(Duration.ofSeconds(1));
+        first.crash();
+        first.start();
+        members.advance(Duration.ofSeconds(1));
+
+        http.post(first, "/init", "");
+
+        members.awaitLeader(first);
     }
 }
