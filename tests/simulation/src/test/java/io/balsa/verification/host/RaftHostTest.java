@@ -355,6 +355,25 @@ class RaftHostTest {
         assertThat(host(3).status().stopped()).isZero();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11})
+    void aGroupOfOneCanBeCreatedAgainWhereverThePowerHasFailed(int diskOperations) {
+        create(0);
+        var first = cluster.hostOf(id(1));
+        first.machine().disk().losePowerAfter(diskOperations, first::crash);
+        var _ = host(1).create(GROUP, Set.of(id(1)));
+        cluster.run(1);
+        first.crash();
+        first.machine().disk().cancelPowerFailure();
+        first.start();
+        cluster.run(1);
+
+        await(host(1).create(GROUP, Set.of(id(1))));
+        cluster.run(3);
+
+        assertThat(node(1, GROUP).state().isLeader()).isTrue();
+    }
+
     @Test
     void aReplicaMovesWhenItsOwnHostAsks() {
         create(1);
