@@ -21,6 +21,7 @@ import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.fault.FaultTarget;
+import io.balsa.raft.testkit.world.InjectedReadError;
 import io.balsa.raft.testkit.world.ReadFaults;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 import io.balsa.raft.testkit.world.SimulatedMachine;
@@ -563,8 +564,9 @@ public final class SimulatedServer implements FaultTarget {
         if (isOfDisk && hasBadReads) {
             narrate("stops because of its disk");
             kill();
-        } else if (isOfDisk && !disk().filesWithFlippedBits().isEmpty()) {
-            narrate("stops because of bit rot");
+        } else if (cause instanceof InjectedReadError
+                || (isOfDisk && !disk().filesWithFlippedBits().isEmpty())) {
+            narrate("stops because of bit rot, or a read that failed before the repair");
             kill();
             world.time().after(RESTART_NANOS, this::start);
         } else if (String.valueOf(cause).contains("MiB of disk space are free")
