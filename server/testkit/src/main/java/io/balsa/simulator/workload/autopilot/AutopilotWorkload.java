@@ -133,9 +133,12 @@ public final class AutopilotWorkload implements Workload {
 
     private void wipe(SimulatedServer machine) {
         var isForming = cluster.ledger().lastIndex() == 0;
+        // Its acknowledgement may complete the first commit. The others are not yet proven then,
+        // and an empty member cannot tell that from the loss of a majority.
+        var mayCommit = cluster.leader() != null && mayHaveEntries(machine);
         var isPossible =
                 isForming
-                        ? !hasLostWhileForming && fleet.initial().size() > 2
+                        ? !hasLostWhileForming && !mayCommit && fleet.initial().size() > 2
                         : canLose(List.of(machine));
         if (isPossible && machine.identity() != null) {
             hasLostWhileForming |=
