@@ -41,6 +41,7 @@ final class HeapShrinker {
         var settledBytes = heap.totalMemory();
         while (true) {
             LockSupport.parkNanos(PERIOD_NANOS);
+            settledBytes = Math.min(settledBytes, heap.totalMemory());
             var usedBytes = old.getUsage().getUsed();
             if (heap.totalMemory() > Math.max(settledBytes, EXCESS_FACTOR * usedBytes)) {
                 System.gc();
