@@ -97,11 +97,11 @@ make_debian_package() {
   dpkg-deb --root-owner-group -Zxz --build debian "$out/balsa_${version}_$architecture.deb" >/dev/null
 }
 
-# The C library and shells. Scanners for vulnerabilities read status.d.
+# Shells, and the libraries that RocksDB and a distribution's JDK need. Scanners for vulnerabilities read status.d.
 make_base() {
   local package directory tool
   mkdir -p downloads base/var/lib/dpkg/status.d
-  (cd downloads && download base-files bash busybox libc-bin libc6 libcrypt1 libgcc-s1 libtinfo6)
+  (cd downloads && download base-files bash busybox libc-bin libc6 libcrypt1 libgcc-s1 libstdc++6 libtinfo6 zlib1g)
   for directory in bin lib lib64 sbin; do
     mkdir -p "base/usr/$directory" && ln -s "usr/$directory" "base/$directory"
   done
