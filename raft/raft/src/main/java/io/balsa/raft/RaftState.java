@@ -84,7 +84,9 @@ public record RaftState(
 
     private boolean countsOn(MemberId voter) {
         var follower = followers.get(voter);
-        return voter.equals(member) || (follower != null && follower.progress().counts());
+        return voter.equals(member)
+                ? logTrust == LogTrust.PROVEN
+                : follower != null && follower.progress().counts();
     }
 
     /// Whether this member leads its group in `term`. A new leader may not yet have applied

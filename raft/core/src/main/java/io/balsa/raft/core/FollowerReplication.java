@@ -42,21 +42,20 @@ final class FollowerReplication {
         state.adopt(entries);
         followerState.match(entries.lastIndex());
         learnCommit(followerState, message.commit());
-        state.outbox()
-                .send(
-                        leader,
-                        new Message.Appended(
-                                state.term(),
-                                entries.lastIndex(),
-                                message.stamp(),
-                                state.unprovenId(),
-                                state.readiness()));
+        acknowledge(leader, entries.lastIndex(), message.stamp());
         var unreported = followerState.unreported();
         unreported.add(followerState.matched(), 0);
         unreported.arrive(state.durability().index());
         if (isProbe || unreported.size() >= state.config().limits().halfWindowMessages()) {
             sendReceipt(leader, followerState, message.stamp());
         }
+    }
+
+    private void acknowledge(MemberId leader, long index, long stamp) {
+        var response =
+                new Message.Appended(
+                        state.term(), index, stamp, state.unprovenId(), state.readiness());
+        state.outbox().send(leader, response);
     }
 
     /// Lets the leader send more, if the acknowledgement has to wait behind earlier writes.
@@ -95,6 +94,10 @@ final class FollowerReplication {
         }
         learnCommit(followerState, message.commit());
         sendReceipt(leader, followerState, message.stamp());
+        if (!state.ownLogTrust().isDurable()) {
+            // Tells the leader that this member is proven, as soon as that is durable.
+            acknowledge(leader, followerState.matched(), message.stamp());
+        }
         state.outbox()
                 .send(
                         leader,
@@ -102,7 +105,7 @@ final class FollowerReplication {
                                 state.term(),
                                 acknowledgeable(followerState),
                                 message.stamp(),
-                                state.unprovenId(),
+                                state.ownLogTrust().durableUnprovenId(),
                                 state.disk(),
                                 state.readiness()));
     }

@@ -90,8 +90,9 @@ final class Outbox {
         if (!ballotIsDurable) {
             sends.removeIf(send -> needsBallot(send.message()) && waiting.add(send));
         }
+        var canAcknowledge = ballotIsDurable && state.ownLogTrust().isDurable();
         appended.forEach((to, message) -> {
-            var isDurable = ballotIsDurable && message.matched() <= state.durability().index();
+            var isDurable = canAcknowledge && message.matched() <= state.durability().index();
             (isDurable ? sends : waiting).add(new Send(to, message));
         });
         appended.clear();

@@ -1,5 +1,6 @@
 package io.balsa.raft.core;
 
+import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.LogTrust;
 
 /// Tracks whether this member's own votes and acknowledgements count. [FollowerLogTrust] is the
@@ -31,10 +32,16 @@ final class OwnLogTrust {
         if (isIsolated) {
             return LogTrust.ISOLATED;
         }
-        if (state.ballot().repairing()) {
+        if (reportedBallot().repairing()) {
             return LogTrust.REPAIRING;
         }
-        return state.ballot().unproven() ? LogTrust.UNPROVEN : LogTrust.PROVEN;
+        return reportedBallot().unproven() ? LogTrust.UNPROVEN : LogTrust.PROVEN;
+    }
+
+    /// An operator who sees that a member is proven may replace the next disk. So it is reported
+    /// only once no crash can undo it.
+    private Ballot reportedBallot() {
+        return state.ballot().unproven() ? state.ballot() : state.durability().ballot();
     }
 
     boolean isIsolated() {
@@ -45,6 +52,16 @@ final class OwnLogTrust {
     /// restart.
     long unprovenId() {
         return state.ballot().unproven() ? unprovenId : Message.NO_UNPROVEN_ID;
+    }
+
+    /// False while this member is proven, but its disk does not say so yet.
+    boolean isDurable() {
+        return reportedBallot().unproven() == state.ballot().unproven();
+    }
+
+    /// The `unprovenId` for a response that does not wait for the disk.
+    long durableUnprovenId() {
+        return reportedBallot().unproven() ? unprovenId : Message.NO_UNPROVEN_ID;
     }
 
     /// A leader has detected that this member lost acknowledged entries. The member picks a new

@@ -18,6 +18,7 @@ import io.balsa.raft.core.Message.RequestVote;
 import io.balsa.raft.core.Message.Vote;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.Role;
 
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,25 @@ class UnprovenMemberTest {
         member.receive(TWO, new Heartbeat(5, 2, 3));
         assertThat(member.sent(TWO, HeartbeatResponse.class).unprovenId())
                 .isEqualTo(Message.NO_UNPROVEN_ID);
+    }
+
+    /// An operator who sees that it is proven may replace the next disk.
+    @Test
+    void reportsThatItIsProvenOnlyOnceNoCrashCanUndoIt() {
+        var member = new LoneMember(Ballot.NONE);
+        member.receive(TWO, new AppendEntries(5, slice(EntryId.NONE, 1, 2, 5), 2, 1));
+        var number = member.sent(TWO, Appended.class).unprovenId();
+        member.holdDisk();
+
+        member.receive(TWO, new Proven(5, number));
+        member.receive(TWO, new Heartbeat(5, 2, 2));
+
+        assertThat(member.sent(TWO, HeartbeatResponse.class).unprovenId()).isEqualTo(number);
+        assertThat(member.raft().logTrust()).isEqualTo(LogTrust.UNPROVEN);
+        assertThat(member.done(Effect.Persist.class).getLast().then())
+                .containsExactly(new Effect.Send(TWO, new Appended(5, 3, 2)));
+        member.finishWrites();
+        assertThat(member.raft().logTrust()).isEqualTo(LogTrust.PROVEN);
     }
 
     @Test

@@ -53,8 +53,8 @@ class PlantedBugsTest {
                 "entries are acknowledged before they are durable",
                 "Outbox",
                 new Change(
-                        "ballotIsDurable && message.matched() <= state.durability().index()",
-                        "ballotIsDurable")),
+                        "canAcknowledge && message.matched() <= state.durability().index()",
+                        "canAcknowledge")),
         PlantedBug.inCore(
                 "a receipt counts as an acknowledgement",
                 "LeaderState",
