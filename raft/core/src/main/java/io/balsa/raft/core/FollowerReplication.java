@@ -94,7 +94,7 @@ final class FollowerReplication {
         }
         learnCommit(followerState, message.commit());
         sendReceipt(leader, followerState, message.stamp());
-        if (!state.ownLogTrust().isDurable()) {
+        if (!state.ownLogTrust().isDurable() && followerState.matched() > 0) {
             // Tells the leader that this member is proven, as soon as that is durable.
             acknowledge(leader, followerState.matched(), message.stamp());
         }

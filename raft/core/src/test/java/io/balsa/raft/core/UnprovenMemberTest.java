@@ -89,6 +89,19 @@ class UnprovenMemberTest {
         assertThat(member.raft().logTrust()).isEqualTo(LogTrust.PROVEN);
     }
 
+    /// The leader would take it for the end of its probing, and send its whole log.
+    @Test
+    void acknowledgesNothingToANewLeaderWhileItRecordsThatItIsProven() {
+        var member = new LoneMember(Ballot.NONE);
+        member.receive(TWO, new AppendEntries(5, slice(EntryId.NONE, 1, 2, 5), 2, 1));
+        member.holdDisk();
+        member.receive(TWO, new Proven(5, member.sent(TWO, Appended.class).unprovenId()));
+
+        member.receive(TWO, new Heartbeat(6, 0, 2));
+
+        assertThat(member.done(Effect.Persist.class).getLast().then()).isEmpty();
+    }
+
     @Test
     void doesNotCountVotesOfUnprovenMembersTowardsAMajority() {
         var candidate = new LoneMember(new Ballot(1, null), 1);
