@@ -5,6 +5,7 @@ import io.balsa.raft.RaftState;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipChange;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 
 /// The [GroupMembership] of a [Node].
 public final class NodeMembership implements GroupMembership {
@@ -171,7 +173,10 @@ public final class NodeMembership implements GroupMembership {
 
     @Override
     public CompletableFuture<Void> vouchForThisMember() {
-        return decideTrust(Event.VouchedFor::new);
+        Predicate<RaftState> isRecorded = state -> state.logTrust() == LogTrust.PROVEN;
+        return decideTrust(Event.VouchedFor::new)
+                .thenCompose(vouched -> await.onLoop("the write", isRecorded, NO_TIMEOUT))
+                .thenAccept(recorded -> {});
     }
 
     @Override

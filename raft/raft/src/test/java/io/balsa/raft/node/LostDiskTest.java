@@ -86,7 +86,11 @@ class LostDiskTest {
 
     @Test
     void trustsItsLogWhenAnOperatorVouchesForIt() {
-        group.follower(group.leader().state().member()).membership().vouchForThisMember().join();
+        var blank = group.start(4, null, new ThreadRuntime("blank"));
+
+        blank.membership().vouchForThisMember().join();
+
+        assertThat(blank.state().logTrust()).isEqualTo(LogTrust.PROVEN);
     }
 
     private static void assertRejected(
