@@ -31,6 +31,16 @@ final class Durability {
         return ballot;
     }
 
+    /// Of the ballots that a crash could leave on the disk, an unproven one if there is any.
+    Ballot leastProvenBallot() {
+        for (var write : inProgress) {
+            if (write.ballot.unproven()) {
+                return write.ballot;
+            }
+        }
+        return ballot;
+    }
+
     /// Whether a write is in progress.
     boolean isBusy() {
         return !inProgress.isEmpty();

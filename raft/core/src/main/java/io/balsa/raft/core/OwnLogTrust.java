@@ -41,7 +41,7 @@ final class OwnLogTrust {
     /// An operator who sees that a member is proven may replace the next disk. So it is reported
     /// only once no crash can undo it.
     private Ballot reportedBallot() {
-        return state.ballot().unproven() ? state.ballot() : state.durability().ballot();
+        return state.ballot().unproven() ? state.ballot() : state.durability().leastProvenBallot();
     }
 
     boolean isIsolated() {

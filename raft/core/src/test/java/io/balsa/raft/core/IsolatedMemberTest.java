@@ -150,6 +150,19 @@ class IsolatedMemberTest {
         assertThat(member.sentTo(TWO)).containsExactly(new HeartbeatResponse(2, 0, 7));
     }
 
+    /// The write that marks it as unproven may be the last one before a crash.
+    @Test
+    void reportsThatItIsVouchedForOnlyOnceNoCrashCanUndoIt() {
+        member.holdDisk();
+        member.receive(TWO, new Isolate(2));
+
+        member.step(new Event.VouchedFor(9));
+
+        assertThat(member.raft().logTrust()).isEqualTo(LogTrust.UNPROVEN);
+        member.finishWrites();
+        assertThat(member.raft().logTrust()).isEqualTo(LogTrust.PROVEN);
+    }
+
     @Test
     void waitsBeforeCheckingAgainWhenNotifiedOfItsRemoval() {
         member.campaign();
