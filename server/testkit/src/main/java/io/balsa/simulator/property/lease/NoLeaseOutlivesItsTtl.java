@@ -57,7 +57,7 @@ public final class NoLeaseOutlivesItsTtl implements Property {
         int lateSamples;
 
         /// The latest end without grace on any leader. Its followers cannot tell that it has been
-        /// interrupted, so they use up no grace until then.
+        /// interrupted or has a slow clock, so they use up no grace until then.
         double latestEnd;
 
         Renewal(Lease lease, long committedAt) {
@@ -106,7 +106,7 @@ public final class NoLeaseOutlivesItsTtl implements Property {
         cluster.members().stream().filter(SimulatedServer::isUp).forEach(this::recordApplied);
         var leader = cluster.leader();
         if (leader != null) {
-            leases.values().forEach(renewal -> recordEnd(renewal, leader.running().process()));
+            leases.values().forEach(renewal -> recordEnd(renewal, leader));
         }
         if (leader != null && leader.state().term() != term) {
             term = leader.state().term();
@@ -129,11 +129,15 @@ public final class NoLeaseOutlivesItsTtl implements Property {
         }
     }
 
-    private void recordEnd(Renewal renewal, SimulatedProcess leader) {
-        var appliedAt = renewal.appliedAt.get(leader);
+    private void recordEnd(Renewal renewal, SimulatedServer leader) {
+        var process = leader.running().process();
+        var appliedAt = renewal.appliedAt.get(process);
+        if (!leader.host().hasAccurateClock()) {
+            renewal.latestEnd = Math.max(renewal.latestEnd, world.now());
+        }
         if (appliedAt != null) {
             var ttl = (double) MILLISECONDS.toNanos(renewal.lease.ttlMillis());
-            var end = appliedAt + ttl + interruptions.nanosSince(leader, appliedAt);
+            var end = appliedAt + ttl + interruptions.nanosSince(process, appliedAt);
             renewal.latestEnd = Math.max(renewal.latestEnd, end);
         }
     }
