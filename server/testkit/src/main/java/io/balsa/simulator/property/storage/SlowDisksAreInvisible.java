@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import com.google.protobuf.ByteString;
 
 import io.balsa.raft.model.DiskState;
+import io.balsa.raft.model.FollowerProgress.Phase;
 import io.balsa.simulator.cluster.ClusterSettings;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
@@ -47,7 +48,7 @@ public record SlowDisksAreInvisible(SimulatedCluster cluster, RandomGenerator ra
         var world = cluster.world();
         new EveryoneIsServed(cluster).await(List::of);
         if (!world.runUntil(this::areAllWell, RECOVERY_NANOS)) {
-            world.fail(getClass(), "a member does not recover from the faults of its disk");
+            world.fail(getClass(), "a member does not recover from the faults");
         }
         var members = cluster.activeMembers();
         var slow = members.get(random.nextInt(members.size()));
@@ -80,12 +81,20 @@ public record SlowDisksAreInvisible(SimulatedCluster cluster, RandomGenerator ra
     /// may still be busy with its last slow write.
     private boolean areAllWell() {
         return cluster.isHealthy()
+                && cluster.activeMembers().stream().noneMatch(this::isProbed)
                 && cluster.activeMembers().stream()
                         .allMatch(member ->
                                 member.state().disk() == DiskState.WRITABLE
                                         && member.state().log().durableIndex()
                                                 == member.state().lastEntry().index()
                                         && member.running().member().store().refusal() == null);
+    }
+
+    /// A follower gets no entries until a probe that the network has lost is sent again.
+    private boolean isProbed(SimulatedServer member) {
+        var leader = cluster.leader();
+        var follower = leader == null ? null : leader.state().followers().get(member.id());
+        return follower != null && follower.progress().phase() == Phase.PROBING;
     }
 
     private boolean needsSnapshot(SimulatedServer slow) {
