@@ -30,8 +30,8 @@ import java.util.function.LongSupplier;
 /// length.
 ///
 /// After an outage or an election, a lease that is about to expire also gets a *grace period*, in
-/// which its client can reconnect. All grace periods between two renewals add up to at most one
-/// TTL, so no sequence of elections keeps a dead client's lease alive.
+/// which its client can reconnect. On each member, all grace periods between two renewals add up to
+/// at most one TTL, so no sequence of elections keeps a dead client's lease alive.
 ///
 /// Thread-safe.
 public final class LeaseClock implements LeaseListener {

@@ -24,8 +24,8 @@ import java.util.Map;
 /// was the leader then. So elections do not renew leases. A restart does, on that member.
 ///
 /// Three delays are allowed. The [Interruptions] of that member do not count. After the last one,
-/// there is a grace period of half the TTL or their length, but of at most one TTL altogether. And
-/// a leadership transfer holds up its proposals for an election timeout.
+/// there is a grace period of half the TTL or their length, but of at most one TTL altogether while
+/// it leads. And a leadership transfer holds up its proposals for an election timeout.
 ///
 /// Lateness counts only while the leader is running and has applied its whole log, because it then
 /// cannot have proposed the expiry. A leader whose clock has been skewed is not judged.
@@ -55,10 +55,6 @@ public final class NoLeaseOutlivesItsTtl implements Property {
         final long committedAt;
         final Map<SimulatedProcess, Long> appliedAt = new HashMap<>();
         int lateSamples;
-
-        /// The latest end without grace on any leader. Its followers cannot tell that it has been
-        /// interrupted or has a slow clock, so they use up no grace until then.
-        double latestEnd;
 
         Renewal(Lease lease, long committedAt) {
             this.lease = lease;
@@ -105,9 +101,6 @@ public final class NoLeaseOutlivesItsTtl implements Property {
         leases.keySet().removeIf(id -> !cluster.ledger().isAlive(id));
         cluster.members().stream().filter(SimulatedServer::isUp).forEach(this::recordApplied);
         var leader = cluster.leader();
-        if (leader != null) {
-            leases.values().forEach(renewal -> recordEnd(renewal, leader));
-        }
         if (leader != null && leader.state().term() != term) {
             term = leader.state().term();
             leaderSince = world.now();
@@ -129,19 +122,6 @@ public final class NoLeaseOutlivesItsTtl implements Property {
         }
     }
 
-    private void recordEnd(Renewal renewal, SimulatedServer leader) {
-        var process = leader.running().process();
-        var appliedAt = renewal.appliedAt.get(process);
-        if (!leader.host().hasAccurateClock()) {
-            renewal.latestEnd = Math.max(renewal.latestEnd, world.now());
-        }
-        if (appliedAt != null) {
-            var ttl = (double) MILLISECONDS.toNanos(renewal.lease.ttlMillis());
-            var end = appliedAt + ttl + interruptions.nanosSince(process, appliedAt);
-            renewal.latestEnd = Math.max(renewal.latestEnd, end);
-        }
-    }
-
     private static boolean canPropose(SimulatedServer leader) {
         return !leader.isStopping()
                 && !leader.running().process().control().isPaused()
@@ -160,7 +140,10 @@ public final class NoLeaseOutlivesItsTtl implements Property {
         var lost = (double) interruptions.nanosSince(process, appliedAt);
         var calmSince = (double) Math.max(stableSince, interruptions.lastEnd(process));
         var ownEnd = appliedAt + ttl + lost;
-        var graceEnd = Math.min(renewal.latestEnd + ttl, calmSince + Math.max(ttl / 2, lost));
+        // A follower cannot tell why its leader is late, so it may have used none of its grace.
+        var graceStart =
+                Math.max(ownEnd, leaderSince + interruptions.nanosSince(process, leaderSince));
+        var graceEnd = Math.min(graceStart + ttl, calmSince + Math.max(ttl / 2, lost));
         var deadline =
                 Math.clamp(
                         Math.max(ownEnd, graceEnd),
