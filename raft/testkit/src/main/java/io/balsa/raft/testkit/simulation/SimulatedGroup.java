@@ -1,5 +1,6 @@
 package io.balsa.raft.testkit.simulation;
 
+import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.FollowerProgress.Phase;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
@@ -141,6 +142,20 @@ final class SimulatedGroup<R> implements FaultTarget.Cluster<SimulatedMember<R>>
                 && membership().isVoter(member)
                 && isLargeEnough(membership())
                 && members.stream().allMatch(this::holdsWhatItAcknowledged);
+    }
+
+    /// [#canSpareDiskOf] cannot foresee that the group shrinks to two voters before its leader has
+    /// noticed the loss. If that member does not know where its log ended, it grants no vote, and
+    /// only a forced recovery helps.
+    boolean hasLostItsQuorum() {
+        return members.stream()
+                .flatMap(member -> member.memberships().latest().voterSets().stream())
+                .anyMatch(voters ->
+                        voters.size() <= 2 && voters.stream().anyMatch(this::grantsNoVote));
+    }
+
+    private boolean grantsNoVote(MemberId voter) {
+        return Ballot.UNKNOWN.equals(checker().groupLogs().of(voter).ballotOnDisk().lost());
     }
 
     private boolean holdsWhatItAcknowledged(SimulatedMember<R> member) {

@@ -104,6 +104,11 @@ public final class Simulation<R> {
         clients.forEach(SimulatedClient::end);
         operator.end();
         faults.end();
+        if (group.hasLostItsQuorum()) {
+            coverage.count("groups that shrank around a lost log");
+            checked.checkLinearizability();
+            return;
+        }
         var livenessCheck = new LivenessCheck<>(group, time, scenario);
         livenessCheck.run(clients.getFirst());
         livenessCheck.runWithFaultyDisks(clients.getFirst(), random);
