@@ -107,6 +107,8 @@ final class LivenessCheck<R> {
             member.machine().unhangDisk();
             member.start(); // A state machine with files may have stopped it.
         }
+        // A leader may have begun a transfer just before its disk recovered.
+        time.runUntil(time.now() + scenario.timing().electionMaxNanos());
         await("equal state once all disks are healthy", () -> isAgreed() && isEqual());
     }
 
