@@ -107,8 +107,6 @@ final class LivenessCheck<R> {
             member.machine().unhangDisk();
             member.start(); // A state machine with files may have stopped it.
         }
-        // A leader may have begun a transfer just before its disk recovered.
-        time.runUntil(time.now() + scenario.timing().electionMaxNanos());
         await("equal state once all disks are healthy", () -> isAgreed() && isEqual());
     }
 
@@ -133,6 +131,9 @@ final class LivenessCheck<R> {
         var quick = new Delay(hundredth, hundredth);
         setDelays(NetworkConditions.perfect(quick), new ProcessingDelays(quick, quick));
         group.network().drain(); // A delayed heartbeat would make a dead leader seem alive.
+        await("no member to count as slow", this::isNoFollowerSlow);
+        // A leader that was slow, or whose disk was, may still be transferring its leadership.
+        time.runUntil(time.now() + scenario.timing().electionMaxNanos());
         await("a stable leader", () -> isAgreed() && isEqual() && allVotersProven());
         var voters = votersFromLeader();
         if (voters.size() >= 3) {
@@ -142,6 +143,13 @@ final class LivenessCheck<R> {
             await("equal state after a failover", () -> isAgreed() && isEqual());
         }
         setDelays(scenario.healthyNetwork(), scenario.processingDelays());
+    }
+
+    private boolean isNoFollowerSlow() {
+        var leader = group.leader();
+        return leader != null
+                && leader.state().followers().values().stream()
+                        .allMatch(follower -> follower.slowness() == null);
     }
 
     private void setDelays(NetworkConditions network, ProcessingDelays processing) {
