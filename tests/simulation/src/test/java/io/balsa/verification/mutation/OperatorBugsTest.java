@@ -87,8 +87,7 @@ class OperatorBugsTest {
                         "the health check bypasses the apply thread",
                         "health/ApplyProbe",
                         new Change(
-                                "store.queryAsCluster(KvStore::revision, Consistency.LOCAL)",
-                                "completedFuture(store.state())")),
+                                "store::confirmLocally", "() -> completedFuture(store.state())")),
                 HealthChecksAreTruthful.class);
     }
 }
