@@ -19,12 +19,15 @@ class BackupBugsTest {
     private static final BugSearch CONTINUOUS = BugSearch.in(Simulator.BACKUP);
 
     @Test
-    void aFailedUploadIsNotRepeated() throws Exception {
+    void aFailedUploadCountsAsDone() throws Exception {
+        var next = "\n            unsent = null;";
         CONTINUOUS.assertFound(
                 PlantedBug.inService(
-                        "an object is sent only once",
+                        "the failure of an upload is ignored",
                         "backup/ChangeUploader",
-                        new Change("var object = unsent;", "var object = unsent; unsent = null;")),
+                        new Change(
+                                "timeline.put(object);" + next,
+                                "try { timeline.put(object); } catch (IOException _) {}" + next)),
                 RestorePointsEqualTheStore.class);
     }
 
