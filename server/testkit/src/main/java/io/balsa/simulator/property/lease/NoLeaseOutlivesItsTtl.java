@@ -141,8 +141,8 @@ public final class NoLeaseOutlivesItsTtl implements Property {
         var calmSince = (double) Math.max(stableSince, interruptions.lastEnd(process));
         var ownEnd = appliedAt + ttl + lost;
         // A follower cannot tell why its leader is late, so it may have used none of its grace.
-        var graceStart =
-                Math.max(ownEnd, leaderSince + interruptions.nanosSince(process, leaderSince));
+        var lostAsLeader = (double) interruptions.nanosSince(process, leaderSince);
+        var graceStart = Math.max(ownEnd, leaderSince + lostAsLeader);
         var graceEnd = Math.min(graceStart + ttl, calmSince + Math.max(ttl / 2, lost));
         var deadline =
                 Math.clamp(
