@@ -22,10 +22,6 @@ class ProtobufIT {
     private static final String IMAGE = "protobuf.binpb";
     private static final List<String> MODULES =
             List.of("raft/raft", "server/api", "server/service");
-    private static final String WIRE_RULES =
-            """
-            {"version": "v2", "breaking": {"use": ["WIRE"], "ignore": %s}}\
-            """;
     private static final List<String> FOR_CLIENTS_ONLY =
             Stream.of("admin", "debug", "kv", "lease")
                     .map("\"balsa/v1/%s.proto\""::formatted)
@@ -67,12 +63,13 @@ class ProtobufIT {
     /// No policy allows a change here, so recording a later release does not reset this check.
     @Test
     void whatMembersExchangeAndStoreIsCompatibleWithEveryRelease() throws Exception {
+        var rules =
+                """
+                {"version": "v2", "breaking": {"use": ["WIRE"], "ignore": %s}}\
+                """
+                        .formatted(FOR_CLIENTS_ONLY);
         for (var release : Release.all()) {
-            var result =
-                    buf(
-                            "breaking",
-                            "--against=" + release.file(IMAGE),
-                            "--config=" + WIRE_RULES.formatted(FOR_CLIENTS_ONLY));
+            var result = buf("breaking", "--against=" + release.file(IMAGE), "--config=" + rules);
 
             assertThat(result).as("%s", release).isEqualTo(new Tool(0, ""));
         }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.client.AsyncKeys;
@@ -131,8 +132,8 @@ class SlowMemberTest {
 
         assertThat(members.now().minus(began)).isLessThan(ofSeconds(2));
         assertThat(Status.fromThrowable(failure).getCode()).isEqualTo(Status.Code.UNAVAILABLE);
-        assertThat(Status.trailersFromThrowable(failure).get(Reason.TRAILER).getMayHaveHappened())
-                .isTrue();
+        var trailers = requireNonNull(Status.trailersFromThrowable(failure));
+        assertThat(requireNonNull(trailers.get(Reason.TRAILER)).getMayHaveHappened()).isTrue();
         assertThat(writer.get("key", 0)).isEqualTo("in doubt");
     }
 

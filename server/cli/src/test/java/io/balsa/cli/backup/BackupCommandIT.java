@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Comparator.naturalOrder;
+import static java.util.Objects.requireNonNull;
 
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 
@@ -194,7 +195,7 @@ class BackupCommandIT {
         Path last;
         try (var files = Files.walk(Path.of(url))) {
             last =
-                    files.filter(file -> file.getParent().endsWith("changes"))
+                    files.filter(file -> requireNonNull(file.getParent()).endsWith("changes"))
                             .max(naturalOrder())
                             .orElseThrow();
         }

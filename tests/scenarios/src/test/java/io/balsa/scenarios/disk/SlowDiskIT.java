@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.scenarios.Cluster;
@@ -71,7 +72,7 @@ class SlowDiskIT {
     void whatItHasAcknowledgedSurvivesAPowerCutOfAll(boolean isLeader) throws Exception {
         var leader = cluster.awaitLeader();
         var slow = isLeader ? leader : cluster.without(leader).getFirst();
-        disks.get(slow.id()).freeze();
+        diskOf(slow).freeze();
         for (var i = 0; i < KEYS; i++) {
             assertThat(slow.http().put("key" + i, "value" + i)).isTrue();
         }
@@ -81,7 +82,7 @@ class SlowDiskIT {
             member.kill();
         }
         for (var member : cluster.members()) {
-            disks.get(member.id()).cutPower(member);
+            diskOf(member).cutPower(member);
         }
         // With only one of the two that have the entries.
         slow.start();
@@ -101,7 +102,7 @@ class SlowDiskIT {
         var get = RangeRequest.newBuilder().setKey(copyFromUtf8("key")).build();
         assertThat(keys.range(get).getCount()).isOne();
 
-        disks.get(slow.id()).freeze();
+        diskOf(slow).freeze();
         for (var i = 0; i < 40; i++) {
             cluster.put(leader, "large", "x".repeat(500_000));
         }
@@ -116,7 +117,7 @@ class SlowDiskIT {
         assertThat(slow.http().get("/readyz").matches(503, "stepped aside")).isTrue();
         cluster.awaitResponse(leader, "/cluster/health", 200, "its disk is far behind");
 
-        disks.get(slow.id()).thaw();
+        diskOf(slow).thaw();
         cluster.awaitResponse(slow, "/readyz", 200, "ok");
         assertThat(keys.withWaitForReady().range(get).getCount()).isOne();
         assertThat(slow.log()).containsOnlyOnce("stepping aside");
@@ -140,10 +141,14 @@ class SlowDiskIT {
                 });
     }
 
+    private LoopDisk diskOf(MemberProcess member) {
+        return requireNonNull(disks.get(member.id()));
+    }
+
     private void stall(MemberProcess member) throws Exception {
-        disks.get(member.id()).freeze();
+        diskOf(member).freeze();
         MILLISECONDS.sleep(400);
-        disks.get(member.id()).thaw();
+        diskOf(member).thaw();
         assertThat(member.http().get("/livez").isOk()).isTrue();
     }
 }

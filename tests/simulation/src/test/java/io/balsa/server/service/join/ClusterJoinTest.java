@@ -134,7 +134,7 @@ class ClusterJoinTest {
         awaitNames(servers.getFirst(), 3);
         var first = joined(add(servers, "z", OWN, ""));
         for (var server : servers) {
-            server.configure(VirtualMembers.settings((int) server.id().value(), 3, Map.of()));
+            server.configure(VirtualMembers.settings(server.id().value(), 3, Map.of()));
             members.restart(server);
         }
 
