@@ -21,11 +21,26 @@ record MemberSetup<R>(Scenario scenario, SystemUnderTest<R> systemUnderTest) {
                         GroupId.FIRST,
                         scenario.timing(),
                         scenario.limits(),
-                        NodeLimits.DEFAULT,
+                        nodeLimits(),
                         initialMembership,
                         world,
                         machine)
                 .withOptions(scenario.options())
                 .withSnapshots(scenario.snapshots());
+    }
+
+    /// As by default, the cache is as large as a follower's window. So it is often full.
+    private NodeLimits nodeLimits() {
+        var defaults = NodeLimits.DEFAULT;
+        return new NodeLimits(
+                defaults.commandBytesMax(),
+                defaults.inboxRequestsMax(),
+                defaults.inboxRequestBytesMax(),
+                defaults.inboxMessagesMax(),
+                defaults.inboxMessageBytesMax(),
+                defaults.readsMax(),
+                scenario.limits().inFlightBytesMax(),
+                defaults.unappliedBytesMax(),
+                defaults.requestTimeoutNanos());
     }
 }
