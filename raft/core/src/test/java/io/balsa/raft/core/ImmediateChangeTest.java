@@ -65,6 +65,18 @@ class ImmediateChangeTest {
     }
 
     @Test
+    void soDoesALearnerThatBecomesPromotable() {
+        var leader = leaderOf(SELF, TWO, THREE);
+        change(leader, new AddLearners(at(FOUR), false));
+        respond(leader, TWO, 3);
+        pass(leader, TIMING.electionMinNanos());
+
+        change(leader, new Immediate(new AddLearners(at(FOUR), true)));
+
+        assertThat(rejections(leader)).containsExactly(new NoMajorityLeft(2, 4));
+    }
+
+    @Test
     void twoVotersCannotAddTwoPromotableLearners() {
         var leader = leaderOf(SELF, TWO);
         pass(leader, TIMING.electionMinNanos());

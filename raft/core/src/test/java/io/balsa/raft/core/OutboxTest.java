@@ -78,6 +78,20 @@ class OutboxTest {
                         notice -> assertThat(notice).isEqualTo(new Effect.Send(TWO, over)));
     }
 
+    @Test
+    void sendsWhatAcknowledgesNoEntryBeforeTheBallotIsDurable() {
+        var request = new Message.RequestReadIndex(1, 7, false, true);
+        var acknowledgement = new Message.HeartbeatResponse(1, 1, 30);
+        state.vote(1, null);
+
+        state.outbox().send(TWO, acknowledgement);
+        state.outbox().send(TWO, request);
+
+        assertThat(state.outbox().drain(state))
+                .filteredOn(Effect.Send.class::isInstance)
+                .containsExactly(new Effect.Send(TWO, request));
+    }
+
     private void assertAcknowledges(Message expected) {
         assertThat(state.outbox().drain(state))
                 .singleElement()

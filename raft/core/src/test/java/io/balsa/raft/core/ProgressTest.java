@@ -20,6 +20,8 @@ import io.balsa.raft.model.FollowerProgress.Phase;
 import io.balsa.raft.model.MemberId;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Checks what a leader sends to a follower next, depending on its responses.
 class ProgressTest {
@@ -29,6 +31,21 @@ class ProgressTest {
 
     private static FollowerProgress progress(LoneMember leader, MemberId follower) {
         return requireNonNull(leader.raft().followers().get(follower));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, true, REPLICATING, WRITABLE, true",
+        "false, true, REPLICATING, WRITABLE, false",
+        "true, false, REPLICATING, WRITABLE, false",
+        "true, true, PROBING, WRITABLE, false",
+        "true, true, REPLICATING, STALLED, false"
+    })
+    void aFollowerCanLeadOnlyIfNothingIsWrongWithIt(
+            boolean counts, boolean applies, Phase phase, DiskState disk, boolean canLead) {
+        var progress = new FollowerProgress(2, phase, 0, 0, 5, counts, disk, applies, 1);
+
+        assertThat(progress.canLead()).isEqualTo(canLead);
     }
 
     @Test

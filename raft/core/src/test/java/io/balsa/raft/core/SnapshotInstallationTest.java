@@ -69,6 +69,17 @@ class SnapshotInstallationTest {
     }
 
     @Test
+    void appliesNoEntryThatTheSnapshotReplacesInTheSameBatch() {
+        var member = follower();
+        var notice = new AppendEntries(3, LogSlice.empty(new EntryId(2, 3)), 3, 2);
+
+        member.raft().step(member.now(), new Event.Received(TWO, notice));
+        member.step(received(SNAPSHOT));
+
+        assertThat(member.done(Effect.Commit.class)).isEmpty();
+    }
+
+    @Test
     void discardsASnapshotOfALaterTermThanItsSender() {
         var member = follower();
 

@@ -74,17 +74,17 @@ class UnprovenMemberTest {
     @Test
     void reportsThatItIsProvenOnlyOnceNoCrashCanUndoIt() {
         var member = new LoneMember(Ballot.NONE);
-        member.receive(TWO, new AppendEntries(5, slice(EntryId.NONE, 1, 2, 5), 2, 1));
+        member.receive(TWO, new AppendEntries(5, slice(EntryId.NONE, 5), 1, 1));
         var number = member.sent(TWO, Appended.class).unprovenId();
         member.holdDisk();
 
         member.receive(TWO, new Proven(5, number));
-        member.receive(TWO, new Heartbeat(5, 2, 2));
+        member.receive(TWO, new Heartbeat(5, 1, 2));
 
         assertThat(member.sent(TWO, HeartbeatResponse.class).unprovenId()).isEqualTo(number);
         assertThat(member.raft().logTrust()).isEqualTo(LogTrust.UNPROVEN);
         assertThat(member.done(Effect.Persist.class).getLast().then())
-                .containsExactly(new Effect.Send(TWO, new Appended(5, 3, 2)));
+                .containsExactly(new Effect.Send(TWO, new Appended(5, 1, 2)));
         member.finishWrites();
         assertThat(member.raft().logTrust()).isEqualTo(LogTrust.PROVEN);
     }
