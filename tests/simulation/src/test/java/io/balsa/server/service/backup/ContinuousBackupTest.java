@@ -145,6 +145,26 @@ class ContinuousBackupTest {
         }
     }
 
+    /// An upload that has failed may take effect, even after its repetition.
+    @Test
+    void repeatsAFailedUploadWithTheSameBytes() {
+        var server = members.alone(BACKUP);
+        var uploads = new HashMap<String, List<Bytes>>();
+        objects.listen(
+                (name, bytes) -> uploads.computeIfAbsent(name, _ -> new ArrayList<>()).add(bytes));
+        objects.setConditions(new Conditions(Conditions.GOOD.latency(), 0.3));
+
+        for (var i = 0; i < 200; i++) {
+            put(server, "k", "v" + i);
+            advanceSeconds(1);
+        }
+
+        uploads.keySet().retainAll(namesIn("changes"));
+        assertThat(uploads.values())
+                .anyMatch(attempts -> attempts.size() > 1)
+                .allSatisfy(attempts -> assertThat(attempts).containsOnly(attempts.getFirst()));
+    }
+
     @Test
     void anIdleClusterUploadsNothing() {
         var server = members.alone(BACKUP);
