@@ -1,9 +1,8 @@
 package io.balsa.raft.http;
 
-import static io.balsa.raft.testkit.contract.Polling.until;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
@@ -173,8 +172,7 @@ class HttpRequestsIT {
         try (var caller = new RawHttpConnection(transport.port())) {
             caller.send(frame.build(), 5_000);
 
-            until("response", () -> caller.heard().contains("HTTP/1.1 4"));
-            assertThat(caller.heard()).contains("403");
+            assertThat(caller.receive()).contains("403 Forbidden");
         }
     }
 
@@ -213,13 +211,13 @@ class HttpRequestsIT {
     void notifiesAConnectionThatWasReplaced() throws Exception {
         try (var older = new RawHttpConnection(transport.port())) {
             older.send(Frame.newBuilder().setHello(hello()).build());
-            until("welcome", () -> older.heard().contains("200 OK"));
+            assertThat(older.receive()).contains("200 OK");
 
             post("/raft/vote", frame(hello()));
 
-            until("goodbye", () -> older.heard().contains("409 Conflict"));
-            assertThat(older.heard())
-                    .contains("replaced by a newer connection from the same member");
+            assertThat(older.receive())
+                    .contains(
+                            "409 Conflict", "replaced by a newer connection from the same member");
         }
     }
 
@@ -227,12 +225,12 @@ class HttpRequestsIT {
     void announcesItsShutdown() throws Exception {
         try (var caller = new RawHttpConnection(transport.port())) {
             caller.send(Frame.newBuilder().setHello(hello()).build());
-            until("welcome", () -> caller.heard().contains("200 OK"));
+            assertThat(caller.receive()).contains("200 OK");
 
             transport.close();
 
-            until("goodbye", () -> caller.heard().contains("503 Service Unavailable"));
-            assertThat(caller.heard()).contains("member 1", "is shutting down");
+            assertThat(caller.receive())
+                    .contains("503 Service Unavailable", "member 1", "is shutting down");
         }
     }
 
@@ -243,7 +241,10 @@ class HttpRequestsIT {
                 caller.send(Frame.newBuilder().setHello(hello()).setPing(ping).build());
             }
 
-            until("responses", () -> caller.heard().split("HTTP/1.1 200 OK", -1).length == 21);
+            for (int ping = 1; ping <= 20; ping++) {
+                var body = caller.receive().split("\r\n\r\n", 2)[1];
+                assertThat(Frame.parseFrom(body.getBytes(ISO_8859_1)).getPing()).isEqualTo(ping);
+            }
         }
     }
 

@@ -7,32 +7,22 @@ import io.balsa.raft.transport.protocol.OutboundFrame;
 import io.balsa.raft.transport.v1.Wire.Frame;
 
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.List;
+import java.util.regex.Pattern;
 
-/// Sends requests to a transport without waiting for responses, and reads everything that it sends.
+/// Sends requests to a transport without waiting for responses, and reads them one by one.
 final class RawHttpConnection implements AutoCloseable {
+    private static final Pattern LENGTH = Pattern.compile("content-length: (\\d+)");
+
     private final Socket socket;
-    private final ByteArrayOutputStream heard = new ByteArrayOutputStream();
 
     RawHttpConnection(int port) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
-        Thread.startVirtualThread(this::listen);
-    }
-
-    private void listen() {
-        try {
-            var in = socket.getInputStream();
-            for (int next = in.read(); next >= 0; next = in.read()) {
-                synchronized (heard) {
-                    heard.write(next);
-                }
-            }
-        } catch (IOException _) {
-            // One of the two sides has closed the connection.
-        }
+        socket.setSoTimeout(60_000);
     }
 
     /// A frame with its checksum, as it is sent.
@@ -62,11 +52,16 @@ final class RawHttpConnection implements AutoCloseable {
         socket.getOutputStream().write(request.toByteArray());
     }
 
-    /// Everything received so far, one character for each byte.
-    String heard() {
-        synchronized (heard) {
-            return heard.toString(ISO_8859_1);
+    /// Waits for the whole of the next response. Returns one character for each byte.
+    String receive() throws IOException {
+        var in = new DataInputStream(socket.getInputStream());
+        var head = new StringBuilder();
+        while (head.indexOf("\r\n\r\n") < 0) {
+            head.append((char) in.readUnsignedByte());
         }
+        var length = LENGTH.matcher(head);
+        var body = in.readNBytes(length.find() ? Integer.parseInt(length.group(1)) : 0);
+        return head + new String(body, ISO_8859_1);
     }
 
     @Override
