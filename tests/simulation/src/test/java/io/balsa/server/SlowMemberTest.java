@@ -190,6 +190,28 @@ class SlowMemberTest {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aSlowLeaderHandsOverToTheFollowerWithTheLongestLog(int lagging) {
+        var slow = members.leader(servers);
+        var followers = members.followers(servers);
+        var machine = followers.get(lagging).host().machine();
+        var keys = KVGrpc.newFutureStub(members.channel(slow));
+
+        suffer(Fault.SLOW_LINK, List.of(slow), 0);
+        for (var i = 0; i < 200 && slow.state().isLeader(); i++) {
+            if (i % 10 == 0) {
+                machine.unhangDisk(); // It lags, but never for so long that it counts as stalled.
+                members.advance(ofMillis(1));
+                machine.hangDisk();
+            }
+            var _ = keys.put(PutRequest.newBuilder().setKey(copyFromUtf8("key")).build());
+            members.advance(ofMillis(50));
+        }
+
+        assertThat(members.leader(servers)).isEqualTo(followers.get(1 - lagging));
+    }
+
+    @ParameterizedTest
     @EnumSource
     void leadershipStaysWhenAllMembersAreSlow(Fault fault) {
         var leader = members.leader(servers);

@@ -3,6 +3,7 @@ package io.balsa.raft.node.loop;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.core.Raft;
 import io.balsa.raft.core.Timing;
+import io.balsa.raft.model.FollowerProgress;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.node.PeerMessage;
@@ -20,6 +21,11 @@ import java.util.Map;
 /// group sends nothing for this.
 final class SlowLeadership {
     private static final long NEVER = Long.MAX_VALUE;
+
+    /// A disk that has just begun to hang shows only in a shorter log.
+    private static final Comparator<FollowerProgress> PREFERENCE =
+            Comparator.comparingInt(FollowerProgress::priority)
+                    .thenComparingLong(FollowerProgress::matchedIndex);
 
     private final Timing timing;
     private final Raft raft;
@@ -103,7 +109,7 @@ final class SlowLeadership {
         return raft.followers().entrySet().stream()
                 .filter(each -> faster.contains(each.getKey()))
                 .filter(each -> each.getValue().canLead() && each.getValue().priority() > 0)
-                .max(Comparator.comparingInt(each -> each.getValue().priority()))
+                .max(Map.Entry.comparingByValue(PREFERENCE))
                 .map(Map.Entry::getKey)
                 .orElse(null);
     }
