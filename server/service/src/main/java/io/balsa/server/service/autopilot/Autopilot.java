@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
@@ -235,13 +235,22 @@ public final class Autopilot {
     /// healthy and have the same, so that the longest log decides. Thread-safe.
     public @Nullable MemberId successor() {
         var state = node.state();
-        var healthy = new TreeMap<Integer, MemberId>();
-        for (var voter : state.membership().voters()) {
-            if (!voter.equals(state.member()) && health.stateOf(voter) == State.UP) {
-                healthy.putIfAbsent(health.priorityOf(voter), voter);
-            }
-        }
-        return healthy.size() > 1 ? healthy.lastEntry().getValue() : null;
+        var healthy =
+                state.membership().voters().stream()
+                        .filter(voter ->
+                                !voter.equals(state.member()) && health.stateOf(voter) == State.UP)
+                        .toList();
+        var priorities = healthy.stream().map(health::priorityOf).distinct().count();
+        return priorities > 1 ? Collections.max(healthy, preference(state)) : null;
+    }
+
+    /// A disk that has just begun to hang shows only in a shorter log.
+    private Comparator<MemberId> preference(RaftState state) {
+        return Comparator.comparingInt(health::priorityOf)
+                .thenComparingLong(voter -> {
+                    var follower = state.followers().get(voter);
+                    return follower == null ? 0 : follower.matchedIndex();
+                });
     }
 
     /// A leader with priority 0 was elected only because it had to be, and does not wait for the
@@ -255,7 +264,7 @@ public final class Autopilot {
                 state.membership().voters().stream()
                         .filter(voter -> health.priorityOf(voter) > priority)
                         .filter(voter -> health.nanosIn(voter, State.UP) >= nanosMin)
-                        .max(Comparator.comparingInt(health::priorityOf))
+                        .max(preference(state))
                         .orElse(null);
         if (best == null || isPausing || !isSettled(state)) {
             return null;

@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
+import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.simulator.cluster.JoinNetwork;
 import io.balsa.simulator.cluster.SimulatedCluster;
@@ -15,6 +16,8 @@ import io.balsa.wire.v1.ClusterHealth;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -310,6 +313,29 @@ class AutopilotTest {
 
         members.await(() -> main.equals(members.cluster().leader()));
         assertThat(arbiterTerms).hasValue(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void ofEqualPrioritiesTheLongestLogSucceedsALeaderThatStops(int lagging) {
+        shared.put("cluster.expected_voters", "5");
+        var servers =
+                start(
+                        IntStream.of(100, 50, 50, 0, 0)
+                                .mapToObj(priority ->
+                                        add("m" + members.cluster().members().size(), priority))
+                                .toList());
+        var leader = servers.getFirst();
+        members.advance(A_WHILE);
+        servers.get(lagging).host().machine().hangDisk();
+        new StoreClient(members, leader).put("key", "value");
+        members.advance(Duration.ofMillis(100));
+        var began = members.now();
+
+        members.stop(leader);
+
+        assertThat(members.leader(servers.subList(1, 5))).isEqualTo(servers.get(3 - lagging));
+        assertThat(members.now().minus(began)).isLessThan(Duration.ofMillis(500));
     }
 
     @Test
