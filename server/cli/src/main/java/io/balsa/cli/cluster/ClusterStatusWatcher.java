@@ -61,7 +61,8 @@ final class ClusterStatusWatcher {
                             offer(
                                     new Report.Unreachable(
                                             endpoint, CommandLineClient.reason(endpoint, thrown)));
-                            LATER.execute(() -> follow(endpoint));
+                            // This fails once the client is closed, and so ends the retries.
+                            var _ = CompletableFuture.runAsync(() -> follow(endpoint), LATER);
                             return null;
                         });
     }
