@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -47,6 +48,7 @@ class OperationsIT {
                             .id(id)
                             .listen(address(id))
                             .contacts(addresses)
+                            .electionTimeout(Duration.ofSeconds(5)) // The leader outlasts a stall.
                             .dataDirectory(directory.resolve("data-" + id))
                             .checkContracts()
                             .start());

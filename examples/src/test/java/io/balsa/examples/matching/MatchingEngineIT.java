@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.testkit.contract.Polling;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -156,10 +157,12 @@ class MatchingEngineIT {
         for (var id = 1; id <= 3; id++) {
             cluster.member(id).node().switches().elect(false);
         }
+        var term = cluster.member(leader).node().state().term();
+        var other = cluster.member(leader % 3 + 1).node();
 
         cluster.stop(leader);
 
-        assertThat(cluster.awaitLeader()).isNotEqualTo(leader);
+        Polling.until("an election", () -> other.state().term() > term);
     }
 
     @Test

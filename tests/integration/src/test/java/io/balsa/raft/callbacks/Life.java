@@ -6,7 +6,6 @@ import static io.balsa.raft.callbacks.Hosts.VICTIM;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.RaftNode;
-import io.balsa.raft.RaftState;
 import io.balsa.raft.RequestOptions;
 import io.balsa.raft.member.Node;
 import io.balsa.raft.model.GroupId;
@@ -98,8 +97,10 @@ final class Life {
             var other = (Node<Long>) node(2, VICTIM);
             retry(() -> other.trigger().readFile(node.state().member(), "zeros", 0, 10));
         }
-        retry(() -> node.membership().transferLeadership(node.state().member()));
-        node.await().until("leadership", RaftState::isLeader, TIMEOUT).get();
+        while (!node.state().isLeader()) { // Another member may win the election.
+            retry(() -> node.membership().transferLeadership(node.state().member()));
+            pause();
+        }
         retry(() -> hosts.get(2).addReplica(VICTIM, MemberId.of(4)));
         retry(() -> hosts.get(2).removeReplica(VICTIM, ONE));
         node.termination().get();

@@ -58,11 +58,15 @@ class RaftHostIT {
     private final Map<Integer, RaftHost<Long>> hosts = new TreeMap<>();
     private final String addresses = FreePorts.members(4);
 
+    private long increments;
+
     @TempDir Path directory;
 
+    /// A command with a sequence number counts once, however often it is proposed.
     private static final class Counter implements StateMachine<Long>, Snapshotting {
         private final Runnable beforeCommand;
         private long count;
+        private long lastSequence;
 
         Counter() {
             this(() -> {});
@@ -75,18 +79,23 @@ class RaftHostIT {
         @Override
         public Long apply(EntryId id, ByteBuffer command) {
             beforeCommand.run();
-            return ++count;
+            var sequence = command.remaining() == Long.BYTES ? command.getLong() : lastSequence + 1;
+            count += sequence > lastSequence ? 1 : 0;
+            lastSequence = Math.max(lastSequence, sequence);
+            return count;
         }
 
         @Override
         public StateView view() {
-            var viewed = count;
-            return out -> out.write(ByteBuffer.allocate(Long.BYTES).putLong(viewed).array());
+            var state = ByteBuffer.allocate(2 * Long.BYTES).putLong(count).putLong(lastSequence);
+            return out -> out.write(state.array());
         }
 
         @Override
         public void restore(InputStream in) throws IOException {
-            count = ByteBuffer.wrap(in.readNBytes(Long.BYTES)).getLong();
+            var state = ByteBuffer.wrap(in.readNBytes(2 * Long.BYTES));
+            count = state.getLong();
+            lastSequence = state.getLong();
         }
     }
 
@@ -358,15 +367,18 @@ class RaftHostIT {
     private long increment(int host, GroupId group) {
         Polling.until("the replica", () -> host(host).node(group).isPresent());
         var node = host(host).node(group).orElseThrow();
-        return incrementAt(node).join().result();
+        var command = ByteBuffer.allocate(Long.BYTES).putLong(0, ++increments);
+        return incrementAt(node, command).join().result();
     }
 
-    /// A command may have been on its way to a leader that has stopped. It was then not applied.
-    private static CompletableFuture<Applied<Long>> incrementAt(RaftNode<Long> node) {
-        return node.propose(ByteBuffer.allocate(1))
+    /// The leader may have stopped, or may change.
+    private static CompletableFuture<Applied<Long>> incrementAt(
+            RaftNode<Long> node, ByteBuffer command) {
+        return node.propose(command)
                 .exceptionallyCompose(failure ->
                         failure instanceof RaftException.Superseded
-                                ? incrementAt(node)
+                                        || failure instanceof RaftException.OutcomeUnknown
+                                ? incrementAt(node, command)
                                 : CompletableFuture.failedFuture(failure));
     }
 }
