@@ -52,7 +52,7 @@ public class TestCluster implements AfterEachCallback {
         var settings = new HashMap<>(settings(directory()));
         settings.putAll(more);
         var server = start(settings);
-        await(() -> leads(server) && server.state().appliedIndex() > 0);
+        await(() -> server.state().allVotersProven() && server.state().appliedIndex() > 0);
         return server;
     }
 

@@ -40,6 +40,8 @@ class BufferOwnershipTest {
                 assertThat(leader.submit(buffer)).isTrue();
                 buffer.getLong();
             }
+            // Nothing reports the end of a submitted command but that of a later one.
+            responses.put(fill(buffer, "last"), leader.propose(buffer));
             // On a busy machine the leader may change, and then some commands are not applied at
             // all.
             responses.forEach((text, response) -> {

@@ -214,6 +214,7 @@ class ClusterCommandsIT {
     @Test
     void watchPrintsTheStatusOfEachMember() throws Exception {
         var servers = cluster.three();
+        servers.forEach(server -> server.ready().join());
         TestCluster.awaitAllApplied(servers);
         var all = TestCluster.endpoints(servers);
 

@@ -157,14 +157,8 @@ class ConsoleIT {
         page.downloadTo(directory);
         page.press("Download a backup");
         page.awaitText("Downloaded");
-        // Chromium creates an empty file, and then moves the download over it.
-        FileFilter isComplete = file -> file.getName().endsWith(".db") && file.length() > 0;
-        TestCluster.await(() -> directory.toFile().listFiles(isComplete).length > 0);
 
-        byte[] content;
-        try (var files = Files.list(directory)) {
-            content = Files.readAllBytes(files.findFirst().orElseThrow());
-        }
+        var content = Files.readAllBytes(awaitDownload(directory, ".db"));
         // As in etcd, the last bytes are a checksum of the others.
         var end = content.length - 32;
         var digest = MessageDigest.getInstance("SHA-256");
@@ -172,6 +166,13 @@ class ConsoleIT {
                 .isEqualTo(Arrays.copyOfRange(content, end, content.length));
         assertThat(new String(content, UTF_8)).contains("in/the/backup");
         assertThat(page.errors()).isEmpty();
+    }
+
+    /// Chromium creates an empty file, and then moves the download over it.
+    private static Path awaitDownload(Path directory, String suffix) {
+        FileFilter isComplete = file -> file.getName().endsWith(suffix) && file.length() > 0;
+        TestCluster.await(() -> directory.toFile().listFiles(isComplete).length > 0);
+        return directory.toFile().listFiles(isComplete)[0].toPath();
     }
 
     @Test
@@ -324,10 +325,8 @@ class ConsoleIT {
         page.awaitText("Export");
         page.downloadTo(directory);
         page.press("Export");
-        TestCluster.await(
-                () -> directory.toFile().list((_, name) -> name.endsWith(".jsonl")).length > 0);
         page.awaitText("Skipped keys with a lease: 1.");
-        var file = directory.toFile().listFiles()[0].toPath();
+        var file = awaitDownload(directory, ".jsonl");
         assertThat(file).content().endsWith("{\"key\":\"moved/249\",\"value\":\"exported\"}\n");
         call(
                 "kv/deleterange",

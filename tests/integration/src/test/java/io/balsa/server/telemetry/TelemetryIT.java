@@ -9,6 +9,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.sun.net.httpserver.HttpServer;
 
+import io.balsa.raft.testkit.contract.Polling;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
 import io.balsa.server.TestHttpClient;
@@ -30,6 +31,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Pattern;
@@ -81,8 +83,8 @@ class TelemetryIT {
         assertThatThrownBy(() -> store.put(PutRequest.getDefaultInstance()))
                 .hasMessageContaining("key is not provided");
 
+        TestCluster.await(() -> value(server, "grpc_server_handling_seconds_count", put) == 2);
         assertThat(value(server, "grpc_server_started_total", put)).isEqualTo(2);
-        assertThat(value(server, "grpc_server_handling_seconds_count", put)).isEqualTo(2);
         assertThat(number(metrics(server), "etcd_network_client_grpc_received_bytes_total"))
                 .isPositive();
         for (var code : new String[] {"OK", "InvalidArgument"}) {
@@ -111,10 +113,17 @@ class TelemetryIT {
             http.send(server, "POST", "/kv/color", "blue");
             server.close();
 
-            TestCluster.await(() -> !bodies.isEmpty());
-            assertThat(String.join("", bodies))
-                    .contains("received", "proposed", "appended", "committed", "applied")
-                    .contains("responded", "service.instance.id");
+            for (var span :
+                    List.of(
+                            "received",
+                            "proposed",
+                            "appended",
+                            "committed",
+                            "applied",
+                            "responded")) {
+                Polling.until(span, () -> String.join("", bodies).contains(span));
+            }
+            assertThat(String.join("", bodies)).contains("service.instance.id");
         } finally {
             collector.stop(0);
         }

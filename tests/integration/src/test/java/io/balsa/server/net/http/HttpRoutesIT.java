@@ -3,6 +3,7 @@ package io.balsa.server.net.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.balsa.server.Server;
 import io.balsa.server.TestHttpClient;
 import io.balsa.testkit.TestCluster;
 
@@ -56,11 +57,20 @@ class HttpRoutesIT {
         var directory = Path.of(settings.get("node.data_dir"));
         Files.createDirectory(directory.resolve("PROBE"));
 
-        assertThat(http.get(server, "/health"))
+        assertThat(awaitProblem(server, "/health"))
                 .startsWith("503 {\"health\":\"false\",\"reason\":\"cannot write")
                 .contains("\"status\":\"unhealthy\",\"node_id\":1");
-        assertThat(http.get(server, "/livez")).startsWith("503 [-]disk failed: cannot write");
+        assertThat(awaitProblem(server, "/livez")).startsWith("503 [-]disk failed: cannot write");
         assertThat(http.get(server, "/livez?exclude=disk")).isEqualTo("200 ok\n");
+    }
+
+    /// A probe that is late reports no problem.
+    private String awaitProblem(Server server, String path) throws Exception {
+        var response = "";
+        for (var attempt = 0; attempt < 100 && !response.contains("cannot write"); attempt++) {
+            response = http.get(server, path);
+        }
+        return response;
     }
 
     @Test
