@@ -41,6 +41,7 @@ final class ChangeUploader {
     private final BackupLog log;
     private final Timeline timeline;
     private @Nullable Sealed unsent;
+    private long lastGap;
 
     /// What the objects so far record of the leases and users.
     private LeaseTtls leases = LeaseTtls.NONE;
@@ -73,6 +74,11 @@ final class ChangeUploader {
         return unsent != null;
     }
 
+    /// The number of the latest object that follows a gap, even if it is not sent yet; 0 for none.
+    long lastGap() {
+        return lastGap;
+    }
+
     /// Uploads all up to `view`.
     void upload(View view, Listener listener) throws IOException {
         send(listener);
@@ -84,6 +90,7 @@ final class ChangeUploader {
                 || !current.isSameAs(leases)) {
             var object = encode(cursor, view, current);
             unsent = object;
+            lastGap = object.name().isGap() ? object.name().number() : lastGap;
             log.update(state ->
                     (object.name().isGap() ? state.clearOldest() : state)
                             .setLatest(object.name().toString()));

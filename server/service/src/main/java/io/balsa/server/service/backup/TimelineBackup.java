@@ -55,7 +55,6 @@ final class TimelineBackup {
 
     private long bytesSinceCheckpoint;
     private long liveBytes;
-    private long lastGap;
     private long inspectionDueNanos;
 
     TimelineBackup(ContinuousBackup backup, BackupLog log) {
@@ -107,7 +106,6 @@ final class TimelineBackup {
     private void onUploaded(Sealed object, long millis) {
         check.onUploaded(object, millis);
         bytesSinceCheckpoint += object.content().size();
-        lastGap = object.name().isGap() ? object.name().number() : lastGap;
     }
 
     boolean isCheckpointDue(BackupSettings settings) {
@@ -139,7 +137,7 @@ final class TimelineBackup {
                 checkpoints.reuse(List.of());
             }
         }
-        if (check.gaps() != gaps || lastGap > end.number()) {
+        if (check.gaps() != gaps || changes.lastGap() > end.number()) {
             return;
         }
         var millis = backup.millis();

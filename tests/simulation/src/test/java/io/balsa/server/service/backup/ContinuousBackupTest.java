@@ -624,6 +624,32 @@ class ContinuousBackupTest {
         assertRestores(new Latest(), last);
     }
 
+    /// The first upload is so slow that the next one is due during the checkpoint. That one cannot
+    /// read its changes, and any one call fails.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4})
+    void aCheckpointThatAGapOvertakesDoesNotCount(int failingCall) throws IOException {
+        objects.setConditions(Conditions.DOWN);
+        var server = members.alone(Map.of("backup.url", "backups", "internal.cache_bytes", "1024"));
+        put(server, "early", "v");
+        var slow = new Conditions(new Delay(Duration.ofSeconds(3).toNanos(), 0), 0);
+        objects.setConditions(slow);
+        members.runUntil(() -> !namesIn("changes").isEmpty());
+        var last = put(server, "late", "v".repeat(1 << 20));
+        advanceSeconds(4);
+
+        server.failReads(1);
+        advanceSeconds(6 * failingCall);
+        objects.setConditions(new Conditions(slow.latency(), 1));
+        advanceSeconds(6);
+        server.failReads(0);
+        objects.setConditions(Conditions.GOOD);
+        advanceSeconds(30);
+
+        assertThat(requireNonNull(status(server).span()).revision()).isEqualTo(last);
+        assertRestores(new Latest(), last);
+    }
+
     @Test
     void restoresWhatIsIntactOnRequest() throws IOException {
         var server = withThreeCheckpoints();
