@@ -253,7 +253,8 @@ final class TermBackup {
                                                 : state.getBehindUnixMs()));
     }
 
-    /// During a gap that is no damage, the earlier point stays restorable.
+    /// During a gap that is no damage, the earlier point stays restorable, until a checkpoint lets
+    /// it expire.
     private void publish() {
         var current = timeline;
         var recorded = log;
@@ -266,7 +267,7 @@ final class TermBackup {
         var span = before.status.span();
         if (current == null || !isOwn || current.isDamaged() || recorded.checkpoint() == null) {
             span = null;
-        } else if (isCurrent && current.isRestorable()) {
+        } else if ((isCurrent || span != null) && current.isRestorable()) {
             nanos = uploadedNanos;
             span =
                     new BackupStatus.Span(

@@ -624,6 +624,38 @@ class ContinuousBackupTest {
         assertRestores(new Latest(), last);
     }
 
+    /// The store is so slow that an upload is due during the checkpoint, and any one call fails.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
+    void promisesNothingThatHasExpiredAfterAGap(int failingCall) throws IOException {
+        var server =
+                members.alone(
+                        Map.of(
+                                "backup.url",
+                                "backups",
+                                "backup.retention_secs",
+                                "1",
+                                "internal.cache_bytes",
+                                "1024"));
+        advanceSeconds(6);
+        objects.setConditions(Conditions.DOWN);
+        put(server, "late", "v".repeat(1 << 20));
+        advanceSeconds(4);
+        server.failReads(1);
+        var before = namesIn("changes").getLast();
+        var slow = new Conditions(new Delay(Duration.ofSeconds(3).toNanos(), 0), 0);
+        objects.setConditions(slow);
+        members.runUntil(() -> !namesIn("changes").getLast().equals(before));
+        server.failReads(0);
+
+        for (var call = 0; call < 30; call++) {
+            objects.setConditions(new Conditions(slow.latency(), call == failingCall ? 1 : 0));
+            advanceSeconds(6);
+            var promised = requireNonNull(status(server).span()).revision();
+            assertThat(restore(new Revision(promised)).revision()).isEqualTo(promised);
+        }
+    }
+
     /// The first upload is so slow that the next one is due during the checkpoint. That one cannot
     /// read its changes, and any one call fails.
     @ParameterizedTest
