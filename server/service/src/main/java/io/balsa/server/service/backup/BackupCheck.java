@@ -63,6 +63,7 @@ final class BackupCheck {
     private long olderNumber = Long.MAX_VALUE;
 
     private List<Notice> notices = List.of();
+    private boolean knowsTheEnd;
     private boolean needsAudit = true;
     private boolean isDamaged;
     private long gaps;
@@ -86,6 +87,11 @@ final class BackupCheck {
         return notices;
     }
 
+    /// Whether the latest [#checkEnd] has read the notices, and found no other writer.
+    boolean knowsTheEnd() {
+        return knowsTheEnd;
+    }
+
     /// Whether damage has been found, and not dealt with yet.
     boolean isDamaged() {
         return isDamaged;
@@ -104,12 +110,14 @@ final class BackupCheck {
     ///
     /// @throws ForkException if it has others
     void checkEnd() throws IOException {
+        knowsTheEnd = false;
         var latest = log.latest();
         var listed = requireNonNullElse(ObjectName.parse(log.state().getListed()), ObjectName.ROOT);
         var listing = timeline.list(Kind.CHANGES, listed.number(), Long.MAX_VALUE);
         notices = listing.notices();
         ForkException.checkEnd(listing.names(), latest);
         ForkException.check(listing.names(), List.of(listed, latest));
+        knowsTheEnd = true;
         var expected =
                 latest.number() - Math.max(1, listed.number()) + (changes.isSending() ? 0 : 1);
         needsAudit |= log.oldest() != null && listing.names().size() < expected;

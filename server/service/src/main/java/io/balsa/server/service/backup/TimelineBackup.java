@@ -164,7 +164,7 @@ final class TimelineBackup {
                         List.of(
                                 settings.interval().multipliedBy(INTERVALS_PER_INSPECTION),
                                 settings.retention()));
-        if (!isRestorable()) {
+        if (!isRestorable() || !check.knowsTheEnd()) {
             return;
         }
         if (backup.nanos() - inspectionDueNanos >= 0) {

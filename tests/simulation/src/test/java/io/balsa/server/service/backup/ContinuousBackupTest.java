@@ -624,6 +624,31 @@ class ContinuousBackupTest {
         assertRestores(new Latest(), last);
     }
 
+    @Test
+    void aNewLeaderDeletesNothingBeforeItHasReadTheNotices() throws IOException {
+        var server = members.alone(Map.of("backup.url", "backups", "backup.retention_secs", "10"));
+        advanceSeconds(6);
+        var millis = now().toEpochMilli();
+        var name = status(server).timeline();
+        objects.archive("")
+                .timeline(name)
+                .put(new Notice(millis, millis + 3_600_000, Notice.Event.FORK, name));
+        for (var i = 0; i < 10; i++) {
+            put(server, "k", "v" + i);
+            advanceSeconds(6);
+        }
+        var before = new TreeMap<>(objects.objects());
+
+        server.crash();
+        objects.setConditions(new Conditions(new Delay(Duration.ofSeconds(6).toNanos(), 0), 1));
+        server.start();
+        advanceSeconds(6); // Its first call fails.
+        objects.setConditions(Conditions.GOOD);
+        advanceSeconds(20);
+
+        assertThat(objects.objects().keySet()).containsAll(before.keySet());
+    }
+
     /// The store is so slow that an upload is due during the checkpoint, and any one call fails.
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
