@@ -291,45 +291,47 @@ final class BackupCheck {
     /// @param items of one kind
     private void repair(List<Item> items, @Nullable String problem) throws IOException {
         onDamage(problem);
-        var isRepaired =
-                switch (items.getFirst().kind()) {
-                    case CHANGES -> replaceChanges(items);
-                    case CHECKPOINTS -> doWithout(items.getFirst().name());
-                    case VALUES ->
-                            checkpoints.replace(
-                                    items.stream()
-                                            .map(each -> requireNonNull(each.values()))
-                                            .toList(),
-                                    log.read(),
-                                    new PacedScan(
-                                            "the backup", backup.runtime, () -> !log.isLeading()));
-                };
-        if (!isRepaired) {
-            giveUp();
-        } else if (items.getFirst().kind() != Kind.CHECKPOINTS) {
+        var gapsBefore = gaps;
+        switch (items.getFirst().kind()) {
+            case CHANGES -> replaceChanges(items);
+            case CHECKPOINTS -> doWithout(items.getFirst().name());
+            case VALUES -> replaceValues(items);
+        }
+        if (gaps == gapsBefore && items.getFirst().kind() != Kind.CHECKPOINTS) {
             LOG.info("repaired the backup");
         }
     }
 
-    private boolean replaceChanges(List<Item> items) throws IOException {
+    private void replaceChanges(List<Item> items) throws IOException {
         for (var item : items) {
             if (!changes.replace(item.name().predecessor(), item.name(), (_, _) -> {})) {
-                return false;
+                giveUp();
+                return;
             }
         }
-        return true;
+    }
+
+    private void replaceValues(List<Item> items) throws IOException {
+        checkpoints.replace(
+                items.stream().map(each -> requireNonNull(each.values())).toList(),
+                log.read(),
+                new PacedScan("the backup", backup.runtime, () -> !log.isLeading()),
+                () -> {
+                    if (log.checkpoint() != null) {
+                        giveUp();
+                    }
+                });
     }
 
     /// The leases and users of a checkpoint are gone, but an earlier one and the changes replace
     /// it.
-    private boolean doWithout(ObjectName checkpoint) {
+    private void doWithout(ObjectName checkpoint) throws IOException {
         var oldest = log.oldest();
         if (oldest != null && oldest.number() == checkpoint.number()) {
-            return false;
+            giveUp();
         } else if (checkpoint.equals(log.checkpoint())) {
             startOver();
         }
-        return true;
     }
 
     private void onDamage(@Nullable String problem) {

@@ -105,9 +105,18 @@ final class CheckpointUploader {
         return object.name();
     }
 
-    /// Uploads value objects again, with what the store still has of them. Returns whether that was
-    /// all.
-    boolean replace(List<ValueObject> damaged, View view, Progress progress) throws IOException {
+    /// Records that the backup has lost something.
+    @FunctionalInterface
+    interface Loss {
+        void record() throws IOException;
+    }
+
+    /// Uploads value objects again, with what the store still has of them.
+    ///
+    /// @param loss is recorded before each one that is incomplete, which no later check would
+    ///   notice
+    void replace(List<ValueObject> damaged, View view, Progress progress, Loss loss)
+            throws IOException {
         var content = view.content();
         var byRevision =
                 damaged.stream()
@@ -119,9 +128,8 @@ final class CheckpointUploader {
                                                         content.compactedRevision()),
                                         TreeMap::new,
                                         toList()));
-        var isComplete = true;
         for (var group : byRevision.entrySet()) {
-            var replacement = new Replacement(group.getValue());
+            var replacement = new Replacement(group.getValue(), loss);
             try {
                 content.keyValuesAt(
                         group.getKey(),
@@ -133,9 +141,7 @@ final class CheckpointUploader {
             } catch (UncheckedIOException failure) {
                 throw failure.getCause();
             }
-            isComplete &= replacement.isComplete;
         }
-        return isComplete;
     }
 
     private ObjectName put(ObjectName name, List<KeyValue> keyValues) {
@@ -154,9 +160,10 @@ final class CheckpointUploader {
     private final class Replacement {
         private final SequencedMap<ValueObject, List<KeyValue>> open = new LinkedHashMap<>();
         private final Deque<ValueObject> later;
-        private boolean isComplete = true;
+        private final Loss loss;
 
-        Replacement(List<ValueObject> objects) {
+        Replacement(List<ValueObject> objects, Loss loss) {
+            this.loss = loss;
             later =
                     new ArrayDeque<>(
                             objects.stream()
@@ -176,7 +183,13 @@ final class CheckpointUploader {
             for (var object : List.copyOf(open.keySet())) {
                 if (object.last().isBefore(address)) {
                     var found = requireNonNull(open.remove(object));
-                    isComplete &= found.size() == object.count();
+                    if (found.size() != object.count()) {
+                        try {
+                            loss.record();
+                        } catch (IOException failure) {
+                            throw new UncheckedIOException(failure);
+                        }
+                    }
                     put(object.name(), found);
                 }
             }

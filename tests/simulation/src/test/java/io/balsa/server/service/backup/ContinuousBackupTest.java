@@ -624,6 +624,25 @@ class ContinuousBackupTest {
         assertRestores(new Latest(), last);
     }
 
+    /// The replacement is intact as an object, but lacks a key.
+    @Test
+    void aFailureAfterAnIncompleteRepairHidesNoGap() throws IOException {
+        var server = withThreeCheckpoints();
+        var last = put(server, "cold0", "changed");
+        compact(server, last);
+        advanceSeconds(2);
+
+        damage(namesIn("values").getFirst(), false);
+        var before = namesIn("values").size();
+        members.await(() -> status(server).isDamaged() || namesIn("values").size() > before);
+        objects.setConditions(Conditions.DOWN);
+        advanceSeconds(2);
+        objects.setConditions(Conditions.GOOD);
+        advanceSeconds(30);
+
+        assertRestores(new Latest(), last);
+    }
+
     @Test
     void aNewLeaderDeletesNothingBeforeItHasReadTheNotices() throws IOException {
         var server = members.alone(Map.of("backup.url", "backups", "backup.retention_secs", "10"));
