@@ -141,7 +141,13 @@ final class TimelineBackup {
             return;
         }
         var millis = backup.millis();
-        var name = checkpoints.upload(end.with(end.id(), base.id()), view, values);
+        ObjectName name;
+        try {
+            name = checkpoints.upload(end.with(end.id(), base.id()), view, values);
+        } catch (IOException failure) {
+            changes.recordAll(); // It may exist nevertheless, so the next one needs another number.
+            throw failure;
+        }
         var named = values.stream().map(Item::of).collect(toSet());
         schedule.retain(item ->
                 item.kind() == Kind.CHANGES

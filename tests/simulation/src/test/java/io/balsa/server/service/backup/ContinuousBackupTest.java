@@ -624,6 +624,26 @@ class ContinuousBackupTest {
         assertRestores(new Latest(), last);
     }
 
+    /// A reader would see only one of two checkpoints with the same number.
+    @Test
+    void repeatsAFailedCheckpointUnderANewNumber() {
+        objects.setConditions(Conditions.DOWN);
+        var server = members.alone(BACKUP);
+        put(server, "k", "v");
+        objects.setConditions(Conditions.GOOD);
+        members.runUntil(() -> !namesIn("checkpoints").isEmpty());
+
+        objects.setConditions(Conditions.DOWN);
+        advanceSeconds(1);
+        objects.setConditions(Conditions.GOOD);
+        advanceSeconds(20);
+
+        assertThat(namesIn("checkpoints"))
+                .extracting(name -> name.replaceAll(".*/|-.*", ""))
+                .hasSize(2)
+                .doesNotHaveDuplicates();
+    }
+
     /// The replacement is intact as an object, but lacks a key.
     @Test
     void aFailureAfterAnIncompleteRepairHidesNoGap() throws IOException {
