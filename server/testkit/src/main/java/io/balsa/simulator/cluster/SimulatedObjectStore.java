@@ -33,6 +33,7 @@ public final class SimulatedObjectStore implements ObjectStore {
     private BiConsumer<String, Bytes> onPut = (_, _) -> {};
     private Predicate<String> isLocked = _ -> false;
     private Conditions conditions = Conditions.GOOD;
+    private boolean isFull;
 
     /// How calls of members fare.
     ///
@@ -49,6 +50,11 @@ public final class SimulatedObjectStore implements ObjectStore {
 
     public void setConditions(Conditions changed) {
         conditions = changed;
+    }
+
+    /// While it is full, members can do all but put.
+    public void setFull(boolean isFull) {
+        this.isFull = isFull;
     }
 
     /// Members may not delete these objects, from now on.
@@ -122,6 +128,9 @@ public final class SimulatedObjectStore implements ObjectStore {
 
         @Override
         public void put(String name, byte[] content) throws IOException {
+            if (isFull) {
+                throw new IOException("the object store is full");
+            }
             call(() -> SimulatedObjectStore.this.put(name, content));
         }
 

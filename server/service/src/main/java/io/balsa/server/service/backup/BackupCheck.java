@@ -125,6 +125,8 @@ final class BackupCheck {
             audit();
             needsAudit = false;
             isDamaged = false;
+            // Only now does the schedule have all objects.
+            log.update(state -> state.setCheckedUnixMs(schedule.checkedMillis()));
         }
         log.update(state -> state.setListed(state.getLatest()));
     }

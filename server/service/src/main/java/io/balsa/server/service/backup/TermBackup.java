@@ -269,11 +269,14 @@ final class TermBackup {
             span = null;
         } else if ((isCurrent || span != null) && current.isRestorable()) {
             nanos = uploadedNanos;
+            // A repair is complete only with the next upload, which has all leases and users.
+            var checked =
+                    isCurrent || span == null
+                            ? Instant.ofEpochMilli(current.checkedMillis())
+                            : span.checked();
             span =
                     new BackupStatus.Span(
-                            requireNonNull(recorded.oldest()).time(),
-                            uploadedRevision,
-                            Instant.ofEpochMilli(current.checkedMillis()));
+                            requireNonNull(recorded.oldest()).time(), uploadedRevision, checked);
         }
         known =
                 new Known(

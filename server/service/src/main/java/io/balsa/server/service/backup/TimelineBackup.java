@@ -174,7 +174,6 @@ final class TimelineBackup {
             return;
         }
         if (backup.nanos() - inspectionDueNanos >= 0) {
-            log.update(state -> state.setCheckedUnixMs(schedule.checkedMillis()));
             var all = timeline.list(Kind.CHECKPOINTS, 0, Long.MAX_VALUE).names();
             expire(all, backup.time.clock().cutoffMillis(settings.retention()));
             check.chooseOlder(all);

@@ -644,6 +644,30 @@ class ContinuousBackupTest {
                 .doesNotHaveDuplicates();
     }
 
+    /// A new leader cannot upload what its predecessor has recorded, so it sees only some objects.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void countsNoChecksWhileItCannotUpload(boolean isRestarted) {
+        var server = withThreeCheckpoints();
+        put(server, "k", "v");
+        advanceSeconds(2);
+        objects.setFull(true);
+        put(server, "k", "recorded, but not uploaded");
+        advanceSeconds(2);
+        if (isRestarted) {
+            members.restart(server);
+        }
+        var began = now();
+        advanceSeconds(400);
+
+        if (isRestarted) {
+            objects.setFull(false);
+            members.runUntil(() -> status(server).span() != null);
+        }
+
+        assertThat(requireNonNull(status(server).span()).checked()).isBefore(began);
+    }
+
     /// The replacement is intact as an object, but lacks a key.
     @Test
     void aFailureAfterAnIncompleteRepairHidesNoGap() throws IOException {
