@@ -3,6 +3,8 @@ package io.balsa.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.protobuf.ByteString;
 
 import io.balsa.raft.model.LogTrust;
@@ -54,6 +56,23 @@ class CorruptDataTest {
         members.await(() -> corrupt.running().member().upkeep().progress().repairedFiles() == 1);
         assertThat(corrupt.disk().filesWithFlippedBits()).isEmpty();
         assertRecovers(corrupt);
+    }
+
+    @Test
+    void aMemberThatCanReplayItsLogIsStillForced() throws IOException {
+        var last = stoppedFollowerWithASnapshot("10000");
+        var cluster = requireNonNull(last.identity()).cluster();
+        members.cluster().members().stream()
+                .filter(SimulatedServer::isUp)
+                .forEach(SimulatedServer::crash);
+        flipABit(last, ".snapshot", 0);
+
+        last.forceNewCluster();
+
+        members.awaitLeader(last);
+        put(last, "forced");
+        assertThat(requireNonNull(last.identity()).cluster()).isNotEqualTo(cluster);
+        assertThat(keysAt(last)).hasSize(2 * KEYS);
     }
 
     @Test

@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 
 /// The data directory of a member that has not started yet: what it holds, and the ways to change
@@ -41,6 +42,9 @@ final class Opened {
 
     private final Storage storage;
     private final RecoveryFiles files;
+
+    /// What has been quarantined, one sentence each.
+    private final List<String> repairs = new ArrayList<>();
 
     /// Null unless they are open, and still belong to this object.
     private @Nullable MemberStores stores;
@@ -159,14 +163,13 @@ final class Opened {
         close();
         var repaired = open(true);
         repaired.repairs().forEach(LOG::warn);
+        repairs.addAll(repaired.repairs());
         var recovered = repaired.log().recovery();
         if (damage.last().equals(Ballot.UNKNOWN)
                 && !Ballot.UNKNOWN.equals(recovered.ballot().lost())) {
             LOG.warn("{} The other members will resend the data.", damage.what());
             var ballot = recovered.ballot().withCorruption(Ballot.UNKNOWN);
             repaired.log().write(new LogWrite(ballot, recovered.log().lastIndex(), List.of()));
-            close();
-            repaired = open(true);
         }
     }
 
@@ -261,7 +264,8 @@ final class Opened {
         }
         var log = new GuardedLog(open.log(), files);
         stores = null;
-        return new MemberStores(log, open.snapshots(), open.repairs());
+        repairs.addAll(open.repairs());
+        return new MemberStores(log, open.snapshots(), List.copyOf(repairs));
     }
 
     void close() {

@@ -354,7 +354,8 @@ public final class Supervisor {
                 }
                 case Repair _ -> {
                     requireNonNull(opened).repair(requireNonNull(stopped().damage()));
-                    run(new Start(stopped().identity(), ""));
+                    holdings = opened.read(stopped().identity());
+                    decide(Survey.NONE);
                 }
                 case Decision.Assemble(var plan) -> assemble(plan);
                 case Wait(var reason) -> pause(reason);
