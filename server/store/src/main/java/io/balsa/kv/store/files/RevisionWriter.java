@@ -243,7 +243,14 @@ final class RevisionWriter {
         var complete = flush();
         complete.append(table.encode());
         sync(complete);
-        disk.rename(name, finalName);
+        try {
+            disk.rename(name, finalName);
+        } catch (IOException e) {
+            if (!disk.exists(name)) {
+                failure = e; // It is renamed, but the fsync of the directory has failed.
+            }
+            throw e;
+        }
         complete.close();
         return requireNonNull(reader);
     }

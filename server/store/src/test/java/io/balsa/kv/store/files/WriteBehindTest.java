@@ -1,15 +1,19 @@
 package io.balsa.kv.store.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
+import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +52,32 @@ class WriteBehindTest {
 
         files.sync();
         appended.forEach(this::assertIsServed);
+    }
+
+    /// The file has its new name, so finishing it again would fail every time.
+    @Test
+    void aFailedFsyncOfTheDirectoryIsAsFinalAsThatOfAFile() throws IOException {
+        var disk = new SimulatedDisk(random);
+        InvocationHandler failsAfterRenaming =
+                (_, method, arguments) -> {
+                    var result = method.invoke(disk, arguments);
+                    if (method.getName().equals("rename")) {
+                        throw new IOException("Input/output error");
+                    }
+                    return result;
+                };
+        var faulty =
+                (Disk)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {Disk.class},
+                                failsAfterRenaming);
+        var name = FileName.tail(2);
+        var writer = new RevisionWriter(faulty, name, FileName.TAIL, new BlockTable());
+
+        assertThatIOException().isThrownBy(() -> writer.finish(name.endingAt(2).toString()));
+
+        assertThat(writer.hasFailed()).isTrue();
     }
 
     private void append(int bytes) {
