@@ -182,7 +182,8 @@ final class Recovery {
     static void keepAsReceived(Disk disk) throws IOException {
         for (var name : FileName.list(disk, TAIL)) {
             var scan = Scan.of(disk, name, Long.MAX_VALUE);
-            if (scan.lastRevision >= name.first()) {
+            // Finishing a damaged one would cut off the intact records after the damage.
+            if (scan.lastRevision >= name.first() && scan.table.end() == scan.fileBytes) {
                 var writer = new RevisionWriter(disk, name, TAIL, scan.table);
                 var file = RevisionFile.growing(name.endingAt(scan.lastRevision), writer);
                 file.finish();

@@ -352,17 +352,43 @@ class DamagedValuesTest {
         List.of(leader, third).forEach(SimulatedServer::crash);
         lender.disk().powerOn();
         damage(lender, 7);
-        leader.disk().powerOn();
-        for (var name : leader.disk().list()) {
-            if (name.endsWith(".snapshot") || name.endsWith(".delta")) {
-                leader.disk().delete(name);
-            }
-        }
+        deleteSnapshots(leader);
 
         List.of(lender, leader).forEach(SimulatedServer::start);
         members.advance(Duration.ofSeconds(30));
 
         assertThat(get(leader, 7)).isEqualTo(value(7));
+    }
+
+    @Test
+    void aMemberThatTakesAnothersSnapshotKeepsWhatFollowsDamageInItsTail() throws IOException {
+        var servers = filled(3);
+        var borrower = servers.get(0);
+        var lender = servers.get(1);
+        var client = new StoreClient(members, borrower);
+        IntStream.range(KEYS, KEYS + 3).forEach(number -> client.put(key(number), value(number)));
+        members.advance(Duration.ofSeconds(1));
+        servers.forEach(this::snapshotAndPurge);
+        servers.forEach(SimulatedServer::crash);
+        deleteSnapshots(borrower);
+        damage(borrower, KEYS + 1);
+        lender.disk().powerOn();
+        damage(lender, KEYS + 2);
+
+        List.of(lender, borrower).forEach(SimulatedServer::start);
+        members.advance(Duration.ofSeconds(30));
+
+        assertThat(get(borrower, KEYS + 1)).isEqualTo(value(KEYS + 1));
+        assertThat(get(borrower, KEYS + 2)).isEqualTo(value(KEYS + 2));
+    }
+
+    private static void deleteSnapshots(SimulatedServer crashed) throws IOException {
+        crashed.disk().powerOn();
+        for (var name : crashed.disk().list()) {
+            if (name.endsWith(".snapshot") || name.endsWith(".delta")) {
+                crashed.disk().delete(name);
+            }
+        }
     }
 
     /// Nothing can be committed, and so nothing declared lost, until the follower has caught up.
