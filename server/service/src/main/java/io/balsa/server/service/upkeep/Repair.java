@@ -32,7 +32,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// until nothing is damaged.
 ///
 /// Records that are damaged on every member in several rounds in a row are declared lost, through
-/// the log. A member that does not respond may have them, and so may one that is still catching up.
+/// the log. A member that does not respond may have them, and one that is catching up may get them.
 final class Repair implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(Repair.class);
 

@@ -80,10 +80,11 @@ final class FileTransfer implements StateFiles {
 
     @Override
     public void read(String file, long position, ByteBuffer target) throws IOException {
+        var applied = files.lastRevision();
         if (OtherFiles.isManifest(file)) {
             files.flush();
         }
-        OtherFiles.serve(disk, file, position, target);
+        OtherFiles.serve(disk, applied, file, position, target);
     }
 
     private final class Sender implements Outgoing {

@@ -28,9 +28,11 @@ import java.util.stream.Stream;
 ///
 /// A member [serves][#serve] its files as they are on its disk, whatever its own state, since the
 /// reader verifies each record. It also serves a manifest for any range of revisions, which has the
-/// name and the size of each file on a line.
+/// name and the size of each file on a line. If the member has not applied them all yet, a last
+/// line says how far it is.
 public final class OtherFiles {
     private static final String MANIFEST = ".manifest";
+    private static final String APPLIED = "applied";
 
     /// Enough for a block table, and for the window of a scan with its read-ahead.
     private static final int CACHED_BLOCKS_MIN = 32;
@@ -45,6 +47,7 @@ public final class OtherFiles {
 
     private final Reader reader;
     private final Map<Block, CompletableFuture<ByteBuffer>> blocks = new LinkedHashMap<>();
+    private long applied = Long.MAX_VALUE;
 
     /// Reads up to [StateFiles#BLOCK_BYTES_MAX] bytes of what a member [serves][#serve].
     @FunctionalInterface
@@ -91,7 +94,7 @@ public final class OtherFiles {
         var content = ByteBuffer.allocate(bytes);
         for (var attempt = 1; attempt <= READ_ATTEMPTS_MAX; attempt++) {
             try {
-                serve(disk, file, position, content.clear());
+                serve(disk, Long.MAX_VALUE, file, position, content.clear());
                 return content.flip();
             } catch (IOException failure) {
                 if (attempt == READ_ATTEMPTS_MAX && isManifest(file)) {
@@ -113,11 +116,13 @@ public final class OtherFiles {
         return file.endsWith(MANIFEST);
     }
 
+    /// @param applied the last revision that the files should have
     /// @param file comes from another member
-    static void serve(Disk disk, String file, long position, ByteBuffer target) throws IOException {
+    static void serve(Disk disk, long applied, String file, long position, ByteBuffer target)
+            throws IOException {
         var range = FileName.parse(file, MANIFEST);
         if (range != null) {
-            var manifest = UTF_8.encode(manifest(disk, range));
+            var manifest = UTF_8.encode(manifest(disk, applied, range));
             manifest.position((int) Math.min(position, manifest.limit()));
             target.put(
                     manifest.slice(
@@ -139,7 +144,7 @@ public final class OtherFiles {
                 .orElse(null);
     }
 
-    private static String manifest(Disk disk, FileName range) throws IOException {
+    private static String manifest(Disk disk, long applied, FileName range) throws IOException {
         var lines = new StringBuilder();
         for (var file : disk.list()) {
             var name = parse(file);
@@ -149,7 +154,15 @@ public final class OtherFiles {
                 }
             }
         }
+        if (applied < range.last()) {
+            lines.append(APPLIED).append(' ').append(applied).append('\n');
+        }
         return lines.toString();
+    }
+
+    /// The member may yet get the revisions after this one, as of [#overlapping].
+    long applied() {
+        return applied;
     }
 
     /// The files that have any of these revisions.
@@ -168,10 +181,14 @@ public final class OtherFiles {
         for (var line : text.toString().lines().toList()) {
             var fields = line.split(" ", -1);
             var name = parse(fields[0]);
-            if (name == null || fields.length != 2 || !fields[1].matches("\\d{1,18}")) {
+            var hasNumber = fields.length == 2 && fields[1].matches("\\d{1,18}");
+            if (hasNumber && name != null) {
+                files.put(name, new File(fields[0], Long.parseLong(fields[1])));
+            } else if (hasNumber && fields[0].equals(APPLIED)) {
+                applied = Long.parseLong(fields[1]);
+            } else {
                 throw new IOException("its list of files has changed");
             }
-            files.put(name, new File(fields[0], Long.parseLong(fields[1])));
         }
         return files;
     }

@@ -43,6 +43,9 @@ public final class Rebuild implements Closeable {
     private long cleanedAt;
     private boolean isReplaced;
 
+    /// All members that have been asked have applied this revision.
+    private long appliedMin;
+
     private final List<Range> unreadable = new ArrayList<>();
     private final Set<String> problems = new LinkedHashSet<>();
     private boolean isCleanedElsewhere;
@@ -72,6 +75,7 @@ public final class Rebuild implements Closeable {
         this.cleanedAtMax = Math.max(0, files.checkpoint().compactedRevision());
         this.unlisted = new ArrayDeque<>(others);
         this.cursor = ValueAddress.startOf(name.first());
+        this.appliedMin = name.last();
         files.disk.delete(name.with(FileName.REPAIRING));
         this.output = new RevisionWriter(files.disk, name, FileName.REPAIRING, new BlockTable());
         this.pin = files.pin();
@@ -190,6 +194,7 @@ public final class Rebuild implements Closeable {
                 unlisted.getFirst()
                         .overlapping(name)
                         .forEach((each, file) -> sources.add(new Source(each, file)));
+                appliedMin = Math.min(appliedMin, unlisted.getFirst().applied());
             } catch (Pending pending) {
                 throw pending;
             } catch (IOException failure) {
@@ -218,6 +223,9 @@ public final class Rebuild implements Closeable {
             output.appendGap(gap);
         } else {
             unreadable.add(gap);
+            if (ValueAddress.startOf(appliedMin + 1).isBefore(gap.end())) {
+                problems.add("a member has not applied them yet");
+            }
             for (var source : sources) {
                 if (source.name.first() <= cursor.revision()
                         && cursor.revision() <= source.name.last()

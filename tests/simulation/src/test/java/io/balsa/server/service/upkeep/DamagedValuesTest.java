@@ -5,6 +5,8 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import io.balsa.client.ClientOptions;
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;
@@ -389,6 +391,24 @@ class DamagedValuesTest {
                 crashed.disk().delete(name);
             }
         }
+    }
+
+    @Test
+    void nothingIsLostWhileAMemberHasYetToApplyIt() throws IOException {
+        var servers = filled(3);
+        var leader = members.leader(servers);
+        var followers = members.followers(servers);
+        followers.getFirst().running().process().control().stall("apply", SECONDS.toNanos(20));
+        new StoreClient(members, leader).put(key(KEYS), value(KEYS));
+        for (var other : List.of(leader, followers.getLast())) {
+            snapshotAndPurge(other);
+            damage(other, KEYS);
+        }
+        failToGet(leader, KEYS);
+
+        members.advance(Duration.ofSeconds(40));
+
+        assertThat(get(leader, KEYS)).isEqualTo(value(KEYS));
     }
 
     /// Nothing can be committed, and so nothing declared lost, until the follower has caught up.
