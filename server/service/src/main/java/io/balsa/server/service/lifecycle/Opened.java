@@ -161,6 +161,9 @@ final class Opened {
     /// evidence goes, so that the member votes for no candidate that may lack them.
     void repair(Damage damage) throws IOException {
         close();
+        if (damage.kind() != Kind.REPLAYABLE) {
+            keepValues();
+        }
         var repaired = open(true);
         repaired.repairs().forEach(LOG::warn);
         repairs.addAll(repaired.repairs());

@@ -337,26 +337,35 @@ class DamagedValuesTest {
     }
 
     /// Its files are cleaned further than that snapshot allows.
-    @Test
-    void aMemberThatTakesAnOlderSnapshotKeepsTheLastCopyOfAValue() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMemberThatTakesAnOlderSnapshotKeepsTheLastCopyOfAValue(boolean isFromALeader)
+            throws IOException {
         var servers = filled(3);
         var leader = members.leader(servers);
         var lender = members.followers(servers).getFirst();
         var third = members.followers(servers).getLast();
         var client = new StoreClient(members, leader);
-        snapshotAndPurge(lender);
+        List.of(lender, third).forEach(this::snapshotAndPurge);
         IntStream.range(8, KEYS).forEach(number -> client.put(key(number), ""));
         client.compact(client.put("last", ""));
         members.runUntil(() -> lender.state().log().durableIndex() == leader.state().commitIndex());
-        lender.crash();
+        List.of(lender, third).forEach(SimulatedServer::crash);
         snapshotAndPurge(leader);
         members.advance(Duration.ofSeconds(5));
-        List.of(leader, third).forEach(SimulatedServer::crash);
-        lender.disk().powerOn();
-        damage(lender, 7);
+        leader.crash();
+        for (var other : List.of(lender, third)) {
+            other.disk().powerOn();
+            damage(other, 7);
+        }
         deleteSnapshots(leader);
 
-        List.of(lender, leader).forEach(SimulatedServer::start);
+        for (var other : isFromALeader ? List.of(lender, third) : List.of(lender)) {
+            other.start();
+            other.running().process().control().stall("snapshot", SECONDS.toNanos(10));
+        }
+        members.advance(Duration.ofSeconds(3));
+        leader.start();
         members.advance(Duration.ofSeconds(30));
 
         assertThat(get(leader, 7)).isEqualTo(value(7));
