@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.balsa.kv.store.command.Command.CheckpointLeases;
 import io.balsa.kv.store.command.Command.Remaining;
 import io.balsa.kv.store.lease.LeaseClock;
+import io.balsa.raft.RaftState.ApplyState;
 import io.balsa.raft.model.DiskState;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
@@ -44,7 +45,9 @@ final class LeaseExpiryTask {
 
     private void poll() {
         var state = store.state();
-        if (state.leader() != null && state.disk() == DiskState.WRITABLE) {
+        if (state.leader() != null
+                && state.disk() == DiskState.WRITABLE
+                && state.apply() != ApplyState.STALLED) {
             leases.onContact(state.term(), Duration.ofNanos(state.leaderContactAgeNanos()));
         }
         while (entries < ENTRIES_MAX && state.member().equals(state.leader())) {

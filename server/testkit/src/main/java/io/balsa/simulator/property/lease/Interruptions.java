@@ -2,6 +2,7 @@ package io.balsa.simulator.property.lease;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.balsa.raft.RaftState.ApplyState;
 import io.balsa.raft.model.DiskState;
 import io.balsa.simulator.cluster.ClusterSettings;
 import io.balsa.simulator.cluster.SimulatedCluster;
@@ -15,7 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /// When each member could not know that leases were renewable: it had not heard from a leader, was
-/// paused, could not write to its disk, or saw an election. It errs on the long side.
+/// paused, could not write to its disk or apply entries, or saw an election. It errs on the long
+/// side.
 public final class Interruptions {
     private static final long SAMPLE_NANOS = MILLISECONDS.toNanos(50);
 
@@ -88,7 +90,9 @@ public final class Interruptions {
         var timeline = timeline(process);
         var state = member.state();
         var contactAt = world.now() - state.leaderContactAgeNanos();
-        if (process.control().isPaused() || state.disk() != DiskState.WRITABLE) {
+        if (process.control().isPaused()
+                || state.disk() != DiskState.WRITABLE
+                || state.apply() == ApplyState.STALLED) {
             timeline.wasBlocked = true;
         } else if (state.leader() != null && contactAt > timeline.contactAt) {
             var gap = world.now() - timeline.contactAt;

@@ -37,6 +37,7 @@ class LeaseOutageTest {
         ALL_PAUSED,
         ALL_SEPARATED,
         ALL_DISKS_HANG,
+        ALL_APPLY_THREADS_STALL,
         LEADER_AND_FOLLOWER_DOWN,
         ALL_DOWN
     }
@@ -113,10 +114,15 @@ class LeaseOutageTest {
                     case FOLLOWERS_PAUSED -> followers;
                     case LEADER_AND_FOLLOWER_PAUSED, LEADER_AND_FOLLOWER_DOWN ->
                             List.of(members.leader(servers), followers.getFirst());
-                    case ALL_PAUSED, ALL_SEPARATED, ALL_DISKS_HANG, ALL_DOWN -> servers;
+                    case ALL_PAUSED,
+                            ALL_SEPARATED,
+                            ALL_DISKS_HANG,
+                            ALL_APPLY_THREADS_STALL,
+                            ALL_DOWN ->
+                            servers;
                 };
-        var repairs = victims.stream().map(victim -> inflict(outage, victim)).toList();
-        if (outage == Outage.ALL_DISKS_HANG) {
+        var repairs = victims.stream().map(victim -> inflict(outage, victim, duration)).toList();
+        if (outage == Outage.ALL_DISKS_HANG || outage == Outage.ALL_APPLY_THREADS_STALL) {
             // Only a write reveals it.
             var other = LeaseGrantRequest.newBuilder().setTTL(1).build();
             var _ = LeaseGrpc.newFutureStub(members.channel(servers.getFirst())).leaseGrant(other);
@@ -129,7 +135,7 @@ class LeaseOutageTest {
                         .allMatch(each -> each.running().member().leaderPresence().hasLeader()));
     }
 
-    private Runnable inflict(Outage outage, SimulatedServer victim) {
+    private Runnable inflict(Outage outage, SimulatedServer victim, Duration duration) {
         return switch (outage) {
             case FOLLOWERS_PAUSED, LEADER_AND_FOLLOWER_PAUSED, ALL_PAUSED -> {
                 var process = victim.running().process().control();
@@ -143,6 +149,10 @@ class LeaseOutageTest {
             case ALL_DISKS_HANG -> {
                 victim.host().machine().hangDisk();
                 yield victim.host().machine()::unhangDisk;
+            }
+            case ALL_APPLY_THREADS_STALL -> {
+                victim.running().process().control().stall("apply", duration.toNanos());
+                yield () -> {};
             }
             case LEADER_AND_FOLLOWER_DOWN, ALL_DOWN -> {
                 victim.crash();
