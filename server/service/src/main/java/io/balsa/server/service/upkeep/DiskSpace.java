@@ -63,7 +63,9 @@ public final class DiskSpace {
     void measure(Statistics statistics) {
         var free = measureFree(files);
         freeBytes = free;
-        capacityBytes = Math.max(capacityBytes, sum(free, statistics.bytes()));
+        if (free != Long.MAX_VALUE) { // Otherwise this reading has failed.
+            capacityBytes = Math.max(capacityBytes, sum(free, statistics.bytes()));
+        }
         var reserve = reserveBytes();
         if (!isFull && free <= reserve) {
             isFull = true;

@@ -274,6 +274,19 @@ class SpaceQuotaTest {
     }
 
     @Test
+    void aFailedReadingOfTheFreeSpaceDoesNotRaiseTheDefault() {
+        var server = members.add(VirtualMembers.settings(1, 1, Map.of()));
+        server.disk().limitCapacity(1L << 30);
+        server.start();
+        members.advance(Duration.ofSeconds(5));
+
+        server.disk().limitCapacity(Long.MAX_VALUE); // The free space is then unknown.
+        members.advance(Duration.ofSeconds(5));
+
+        assertThat(quotaBytes(server)).isEqualTo(256L << 20);
+    }
+
+    @Test
     void aRestartWithLittleDiskSpaceDoesNotLowerTheDefault() {
         var servers = members.three();
         members.advance(Duration.ofSeconds(1));
