@@ -21,6 +21,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -250,8 +251,14 @@ public final class FileDisk implements Disk {
     }
 
     @Override
-    public boolean exists(String name) {
-        return Files.exists(path(name));
+    public boolean exists(String name) throws IOException {
+        try {
+            // Files.exists would also return false after an I/O error.
+            directory.getFileSystem().provider().checkAccess(path(name));
+            return true;
+        } catch (NoSuchFileException _) {
+            return false;
+        }
     }
 
     @Override

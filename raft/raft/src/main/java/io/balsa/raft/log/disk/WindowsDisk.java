@@ -122,7 +122,7 @@ final class WindowsDisk implements Disk {
     }
 
     @Override
-    public boolean exists(String name) {
+    public boolean exists(String name) throws IOException {
         return files.exists(name);
     }
 

@@ -1,6 +1,7 @@
 package io.balsa.raft.log.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -32,6 +33,14 @@ class FileDiskTest {
             assertThat(content.hasRemaining()).isFalse();
             assertThat(content.array()).containsOnly(0);
         }
+    }
+
+    @Test
+    void doesNotTakeAFailureToLookForAMissingFile() throws IOException {
+        var loop = temporary.resolve("a").resolve("b").resolve("loop");
+        Files.createSymbolicLink(loop, loop);
+
+        assertThatIOException().isThrownBy(() -> disk.exists("loop"));
     }
 
     @Test
