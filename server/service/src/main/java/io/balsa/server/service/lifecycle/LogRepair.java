@@ -130,10 +130,11 @@ final class LogRepair {
     }
 
     private List<Entry> read(EntryId first, long lastIndex) throws IOException {
-        if (remains == null) {
-            remains = LogRemains.scan(files.disk());
-        }
-        return remains.read(first, lastIndex, BATCH_BYTES);
+        var scanned = remains != null ? remains : LogRemains.scan(files.disk());
+        remains = null; // If the read fails, the log may have been purged since the scan.
+        var entries = scanned.read(first, lastIndex, BATCH_BYTES);
+        remains = scanned;
+        return entries;
     }
 
     /// Returns the first request to another member; null if the repair needs none, and is complete.
