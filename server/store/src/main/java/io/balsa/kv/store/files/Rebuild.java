@@ -221,11 +221,13 @@ public final class Rebuild implements Closeable {
     private void skip(Range gap) throws IOException {
         if (files.storedLost().covers(gap)) {
             output.appendGap(gap);
-        } else {
-            unreadable.add(gap);
-            if (ValueAddress.startOf(appliedMin + 1).isBefore(gap.end())) {
+        } else if (ValueAddress.startOf(appliedMin + 1).isBefore(gap.end())) {
+            if (unreadable.isEmpty()) { // Otherwise that member may wait for their declaration.
+                unreadable.add(gap);
                 problems.add("a member has not applied them yet");
             }
+        } else {
+            unreadable.add(gap);
             for (var source : sources) {
                 if (source.name.first() <= cursor.revision()
                         && cursor.revision() <= source.name.last()

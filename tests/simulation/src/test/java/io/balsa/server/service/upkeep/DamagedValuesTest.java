@@ -420,6 +420,33 @@ class DamagedValuesTest {
         assertThat(get(leader, KEYS)).isEqualTo(value(KEYS));
     }
 
+    /// It may wait for just that declaration.
+    @Test
+    void aMemberThatIsBehindDelaysNoLossOfWhatItHasApplied() throws IOException {
+        var servers = filled(3);
+        var leader = members.leader(servers);
+        var behind = members.followers(servers).getFirst();
+        var client = new StoreClient(members, leader);
+        client.put(key(KEYS), value(KEYS));
+        members.advance(Duration.ofSeconds(1));
+        snapshotAndPurge(behind);
+        damage(behind, KEYS);
+        behind.running().process().control().stall("apply", SECONDS.toNanos(60));
+        client.put(key(KEYS + 1), value(KEYS + 1));
+        for (var other : List.of(leader, members.followers(servers).getLast())) {
+            snapshotAndPurge(other);
+            damage(other, KEYS);
+            damage(other, KEYS + 1);
+        }
+        failToGet(leader, KEYS);
+
+        members.advance(Duration.ofSeconds(30));
+
+        assertThatThrownBy(() -> get(leader, KEYS)).hasMessageContaining("value is lost");
+        members.advance(Duration.ofSeconds(60));
+        assertThat(get(leader, KEYS + 1)).isEqualTo(value(KEYS + 1));
+    }
+
     /// Nothing can be committed, and so nothing declared lost, until the follower has caught up.
     @Test
     void aValueThatOnlyTheLeaderHadKeepsNoFollowerFromItsSnapshot() throws IOException {
