@@ -315,9 +315,12 @@ class DataCommandIT {
         assertThat(Files.readString(directory.resolve("b.db"), ISO_8859_1)).contains("blue");
     }
 
-    @Test
-    void salvagesTheValuesWithoutASnapshot() throws IOException {
-        restore();
+    /// A member that waits for another's snapshot keeps its files as received ones.
+    @ParameterizedTest
+    @ValueSource(strings = {".rev", ".received"})
+    void salvagesTheValuesWithoutASnapshot(String suffix) throws IOException {
+        var file = restore();
+        Files.move(file, Path.of(file.toString().replace(".rev", suffix)));
         try (var snapshots = Files.list(Path.of(data, "snapshots"))) {
             flipABit(snapshots.findFirst().orElseThrow(), 4_100);
         }

@@ -114,7 +114,7 @@ final class Opened {
 
     private boolean hasValues() throws IOException {
         return storage.revisions().list().stream()
-                .anyMatch(name -> name.endsWith(".rev") || name.endsWith(".tail"));
+                .anyMatch(name -> name.matches(".*\\.(rev|received|tail)"));
     }
 
     private Stopped damaged(Identity identity, Kind kind, String what) throws IOException {

@@ -34,9 +34,9 @@ public final class LatestInFiles implements Closeable {
 
     /// Reads all files of one member.
     public void add(Disk disk) throws IOException {
-        for (var suffix : List.of(FileName.FINISHED, FileName.TAIL)) {
+        for (var suffix : List.of(FileName.FINISHED, FileName.RECEIVED, FileName.TAIL)) {
             for (var name : FileName.list(disk, suffix)) {
-                opened.add(disk.open(name.toString()));
+                opened.add(disk.open(name.with(suffix)));
                 add(opened.getLast(), name);
                 cleanedAt = Math.max(cleanedAt, name.cleanedAt());
                 revision = Math.max(revision, name.isTail() ? 0 : name.last());
