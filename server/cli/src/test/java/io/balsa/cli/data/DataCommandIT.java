@@ -339,7 +339,7 @@ class DataCommandIT {
 
         var saved = CliRunner.run("data", "salvage", data, directory.resolve("b.db").toString());
 
-        assertThat(saved.err()).contains("missing: log entries");
+        assertThat(saved.err()).contains("missing: log entries", "users, roles and leases");
         assertThat(Files.readString(directory.resolve("b.db"), ISO_8859_1))
                 .contains("color", "blue");
     }

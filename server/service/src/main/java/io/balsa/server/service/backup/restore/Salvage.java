@@ -207,7 +207,11 @@ public final class Salvage {
         missing.add(
                 "the history, any change that is damaged, and any write after revision "
                         + files.revision());
-        if (files.cleanedAt() > 0) {
+        listCleanedDeletions(files, 0);
+    }
+
+    private void listCleanedDeletions(LatestInFiles files, long afterRevision) {
+        if (files.cleanedAt() > afterRevision) {
             missing.add(
                     "deletions before revision %d: their keys may be back"
                             .formatted(files.cleanedAt()));
@@ -301,9 +305,11 @@ public final class Salvage {
             }
             skipTo(files.revision());
             missing.add(
-                    ("%s. The revision files have made up for the writes up to revision %d;"
-                                    + " later entries may have had other results")
+                    ("%s, with any changes of users, roles and leases. The revision files have"
+                                    + " made up for the writes up to revision %d; later entries"
+                                    + " may have had other results")
                             .formatted(entries, Math.max(before, files.revision())));
+            listCleanedDeletions(files, before);
             if (store.compactedRevision() > before) {
                 missing.add("the history before revision " + store.compactedRevision());
             }
