@@ -7,7 +7,11 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.model.LogTrust;
+import io.balsa.raft.testkit.world.SimulatedDisk;
+import io.balsa.server.service.backup.restore.Salvage;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KeyValue;
@@ -23,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /// Flips a bit of a stopped member's files, and starts it again.
@@ -95,6 +100,27 @@ class CorruptDataTest {
 
         assertThat(failures).isPositive();
         assertThat(List.of(disk.list(), stopped.storeDisk().list())).isEqualTo(files);
+    }
+
+    @Test
+    void failingReadsStopNoSalvage() throws IOException {
+        var stopped = stoppedFollowerWithASnapshot();
+        var disk = stopped.disk();
+        disk.powerOn();
+        var log = new SegmentFiles(disk, members.cluster().hardware().segmentBytes());
+        var source = new Salvage.Source(0, log, disk, stopped.storeDisk(), stopped.recoveryDisk());
+
+        stopped.failReads(0.05);
+        for (var attempt = 0; attempt < 20; attempt++) {
+            var scratch = new SimulatedDisk(new SplittableRandom(attempt));
+            var revision =
+                    Salvage.read(
+                            List.of(source),
+                            scratch,
+                            Progress.IGNORED,
+                            result -> result.content().revision());
+            assertThat(revision).isGreaterThan(KEYS);
+        }
     }
 
     /// The others have written more since it stopped.

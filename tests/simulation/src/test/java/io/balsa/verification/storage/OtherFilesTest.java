@@ -11,6 +11,7 @@ import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.files.OtherFiles;
+import io.balsa.kv.store.files.TolerantDisk;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.Operation;
@@ -133,7 +134,8 @@ class OtherFilesTest {
                                 method.getName().equals("open")
                                         ? faulty(copy.open((String) arguments[0]), fails)
                                         : method.invoke(copy, arguments));
-        store.upkeep().salvage(List.of(OtherFiles.on(disk), OtherFiles.on(faulty)));
+        store.upkeep()
+                .salvage(List.of(OtherFiles.on(disk), OtherFiles.on(new TolerantDisk(faulty))));
     }
 
     private static DiskFile faulty(DiskFile file, BiPredicate<Long, Integer> fails) {

@@ -40,11 +40,6 @@ public final class OtherFiles {
     /// About 40,000 files. A longer one would evict its own first blocks, and never be complete.
     private static final int MANIFEST_BYTES_MAX = CACHED_BLOCKS_MIN * BLOCK_BYTES_MAX;
 
-    private static final int READ_ATTEMPTS_MAX = 5;
-
-    /// The unit in which a disk fails to read.
-    private static final int PAGE_BYTES = 4 << 10;
-
     private final Reader reader;
     private final Map<Block, CompletableFuture<ByteBuffer>> blocks = new LinkedHashMap<>();
     private long applied = Long.MAX_VALUE;
@@ -77,39 +72,17 @@ public final class OtherFiles {
         this.reader = reader;
     }
 
-    /// The files in the directory of a member that is not running. Reads are retried. A page that
-    /// stays unreadable reads as zeros, so that it costs only the records in it.
+    /// The files in the directory of a member that is not running.
     public static OtherFiles on(Disk disk) {
         return new OtherFiles((file, position, bytes) -> {
             try {
-                return completedFuture(salvage(disk, file, position, bytes));
+                var content = ByteBuffer.allocate(bytes);
+                serve(disk, Long.MAX_VALUE, file, position, content);
+                return completedFuture(content.flip());
             } catch (IOException failure) {
                 return failedFuture(failure);
             }
         });
-    }
-
-    private static ByteBuffer salvage(Disk disk, String file, long position, int bytes)
-            throws IOException {
-        var content = ByteBuffer.allocate(bytes);
-        for (var attempt = 1; attempt <= READ_ATTEMPTS_MAX; attempt++) {
-            try {
-                serve(disk, Long.MAX_VALUE, file, position, content.clear());
-                return content.flip();
-            } catch (IOException failure) {
-                if (attempt == READ_ATTEMPTS_MAX && isManifest(file)) {
-                    throw failure;
-                }
-            }
-        }
-        if (bytes <= PAGE_BYTES) {
-            return ByteBuffer.allocate(bytes);
-        }
-        for (var at = 0; at < bytes; at += PAGE_BYTES) {
-            var page = salvage(disk, file, position + at, Math.min(PAGE_BYTES, bytes - at));
-            content.put(at, page, 0, page.limit());
-        }
-        return content.clear();
     }
 
     static boolean isManifest(String file) {

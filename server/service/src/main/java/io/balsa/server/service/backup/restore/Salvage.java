@@ -14,6 +14,7 @@ import io.balsa.kv.store.codec.CommandReader.MalformedCommandException;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.files.LatestInFiles;
 import io.balsa.kv.store.files.OtherFiles;
+import io.balsa.kv.store.files.TolerantDisk;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
@@ -63,11 +64,17 @@ public final class Salvage {
 
     private boolean isBridged;
 
-    /// The data directory of one member.
+    /// The data directory of one member, whose disk may have unreadable sectors.
     ///
     /// @param cluster 0 if it is not known
     public record Source(
-            long cluster, LogFiles log, Disk snapshots, Disk revisions, Disk recovery) {}
+            long cluster, LogFiles log, Disk snapshots, Disk revisions, Disk recovery) {
+        public Source {
+            snapshots = new TolerantDisk(snapshots);
+            revisions = new TolerantDisk(revisions);
+            recovery = new TolerantDisk(recovery);
+        }
+    }
 
     private record Base(Source source, DiskSnapshots snapshots, EntryId last) {}
 

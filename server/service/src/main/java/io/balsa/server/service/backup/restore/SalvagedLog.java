@@ -2,6 +2,7 @@ package io.balsa.server.service.backup.restore;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.kv.store.files.TolerantDisk;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.LogRemains;
 import io.balsa.raft.log.repair.LogRemains.Piece;
@@ -53,12 +54,20 @@ final class SalvagedLog implements Closeable {
     }
 
     private List<Span> add(LogFiles files) throws IOException {
-        var spans = new ArrayList<Span>();
-        if (files instanceof SegmentFiles segments) {
-            var remains = LogRemains.scan(segments.disk());
-            spans.addAll(remains.spans());
-            spans.forEach(span -> readers.put(span, remains::read));
+        if (!(files instanceof SegmentFiles segments)) {
+            return open(files, new ArrayList<>());
         }
+        var disk = new TolerantDisk(segments.disk());
+        var remains = LogRemains.scan(disk);
+        var spans = new ArrayList<>(remains.spans());
+        spans.forEach(span -> readers.put(span, remains::read));
+        return disk.hasUnreadablePages()
+                ? spans
+                : open(new SegmentFiles(disk, segments.segmentBytes()), spans);
+    }
+
+    /// Adds what the log has if it opens, before the `spans` that a scan has found.
+    private List<Span> open(LogFiles files, List<Span> spans) throws IOException {
         try {
             var store = files.open();
             opened.add(store);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.DiskFile;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.SegmentFiles;
@@ -15,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +46,44 @@ class SalvagedLogTest {
         var other = log("1/1 1/2 1/3", "2/2! 2/3", "2/4");
 
         assertThat(salvage(own, other, log("1/1 2/2 2/3"))).isEqualTo("1/1 2/2 2/3 2/4");
+    }
+
+    @Test
+    void anUnreadableSectorCostsOnlyWhatIsInIt() throws IOException {
+        var disk = ((SegmentFiles) log("1/1 1/2", "1/3")).disk();
+        var faulty =
+                proxy(
+                        Disk.class,
+                        (_, method, arguments) -> {
+                            var result = method.invoke(disk, arguments);
+                            return result instanceof DiskFile file
+                                    ? withBadSector(file, SEGMENT_BYTES / 2)
+                                    : result;
+                        });
+
+        assertThat(salvage(new SegmentFiles(faulty, SEGMENT_BYTES))).isEqualTo("1/1 1/2 1/3");
+    }
+
+    private static DiskFile withBadSector(DiskFile file, long bad) {
+        return proxy(
+                DiskFile.class,
+                (_, method, arguments) -> {
+                    if (method.getName().equals("read")
+                            && arguments[0] instanceof Long start
+                            && start <= bad
+                            && bad
+                                    < Math.min(
+                                            file.size(),
+                                            start + ((ByteBuffer) arguments[1]).remaining())) {
+                        throw new IOException("Input/output error");
+                    }
+                    return method.invoke(file, arguments);
+                });
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
     @Test
