@@ -256,7 +256,7 @@ public final class FileDisk implements Disk {
             // Files.exists would also return false after an I/O error.
             directory.getFileSystem().provider().checkAccess(path(name));
             return true;
-        } catch (NoSuchFileException _) {
+        } catch (NoSuchFileException missing) {
             return false;
         }
     }
