@@ -96,6 +96,7 @@ public final class BackupStores {
     /// An object store in a directory, which is created if necessary. Several members may share it.
     record DirectoryObjectStore(Path root) implements ObjectStore {
         private static final String UNFINISHED = ".part";
+        private static final int READ_ATTEMPTS_MAX = 3;
 
         /// An unfinished file that is this old was left by a crash.
         private static final Duration ABANDONED = Duration.ofDays(1);
@@ -109,10 +110,20 @@ public final class BackupStores {
 
         @Override
         public byte[] get(String name) throws IOException {
-            try {
-                return Files.readAllBytes(root.resolve(name));
-            } catch (NoSuchFileException _) {
-                throw DamagedObjectException.missing(name);
+            for (var attempt = 1; ; attempt++) {
+                try (var file = Files.newInputStream(root.resolve(name))) {
+                    try {
+                        return file.readAllBytes();
+                    } catch (IOException failure) {
+                        // It could be opened each time, so its file system works.
+                        if (attempt == READ_ATTEMPTS_MAX) {
+                            var problem = "cannot be read: " + failure.getMessage();
+                            throw new DamagedObjectException(name, problem, failure);
+                        }
+                    }
+                } catch (NoSuchFileException _) {
+                    throw DamagedObjectException.missing(name);
+                }
             }
         }
 
