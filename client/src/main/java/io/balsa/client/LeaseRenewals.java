@@ -371,6 +371,7 @@ final class LeaseRenewals {
                 for (var lease : renewal.leases()) {
                     if (response.getTTL() > 0) {
                         lease.renewed(renewal.sentAt(), Duration.ofSeconds(response.getTTL()));
+                        checkAfter(lease.nanosUntilRenewal()); // Its TTL may have been unknown.
                     } else {
                         lose(lease, ended(response.getID(), "" + endpoint));
                     }

@@ -71,6 +71,18 @@ class ClientLeaseTest {
         assertThat(hasKey(client)).isFalse();
     }
 
+    /// Only the first response tells it how soon the second renewal is due.
+    @Test
+    void keepsAShortLeaseOfAnotherClientAlive() {
+        var client = client(List.of(members.alone()));
+        var id = members.await(client.asyncLeases().grant(Duration.ofSeconds(1))).id();
+
+        members.await(client.asyncLeases().keepAlive(id, states::add));
+        members.advance(TTL);
+
+        assertThat(states).isEmpty();
+    }
+
     @Test
     void survivesItsLeader() {
         var servers = members.three();
