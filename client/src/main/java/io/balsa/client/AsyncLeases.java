@@ -94,7 +94,9 @@ public final class AsyncLeases {
         var kept =
                 grant(ttl)
                         .thenCompose(granted -> {
-                            var lease = new KeptLease(granted.id(), this, time, listener);
+                            var lease =
+                                    new KeptLease(
+                                            granted.id(), granted.ttl(), this, time, listener);
                             if (runtime().nanoTime() - start < granted.ttl().toNanos() / 3) {
                                 // The lease cannot be older than the request.
                                 lease.renewed(start, granted.ttl());
@@ -108,7 +110,7 @@ public final class AsyncLeases {
     /// does not revoke it.
     public CompletableFuture<KeptLease> keepAlive(long id, Consumer<LeaseState> listener) {
         return ResourceFuture.of(
-                keepAlive(new KeptLease(id, this, time, listener), false), KeptLease::stop);
+                keepAlive(new KeptLease(id, null, this, time, listener), false), KeptLease::stop);
     }
 
     ClientRuntime runtime() {

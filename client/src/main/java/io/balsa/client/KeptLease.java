@@ -1,6 +1,7 @@
 package io.balsa.client;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.balsa.client.call.BlockingCalls;
 import io.balsa.client.call.Listeners;
@@ -25,6 +26,7 @@ import java.util.function.Consumer;
 /// it does not while the machine is suspended.
 public final class KeptLease implements Listenable<LeaseState>, AutoCloseable {
     private final long id;
+    private final @Nullable Duration grantedTtl;
     private final AsyncLeases leases;
     private final ClientRuntime runtime;
     private final Listeners<LeaseState> listeners;
@@ -70,9 +72,16 @@ public final class KeptLease implements Listenable<LeaseState>, AutoCloseable {
         }
     }
 
+    /// @param grantedTtl null if only the first renewal tells it
     /// @param timeout the timeout of the first renewal
-    KeptLease(long id, AsyncLeases leases, Duration timeout, Consumer<LeaseState> listener) {
+    KeptLease(
+            long id,
+            @Nullable Duration grantedTtl,
+            AsyncLeases leases,
+            Duration timeout,
+            Consumer<LeaseState> listener) {
         this.id = id;
+        this.grantedTtl = grantedTtl;
         this.leases = leases;
         this.runtime = leases.runtime();
         this.period =
@@ -200,7 +209,9 @@ public final class KeptLease implements Listenable<LeaseState>, AutoCloseable {
         if (state() == LeaseState.LOST) {
             return;
         }
-        var before = period.getAndUpdate(last -> last.renewed(sentAt, ttl));
+        var before =
+                period.getAndUpdate(
+                        last -> last.renewed(sentAt, requireNonNullElse(grantedTtl, ttl)));
         if (!before.hasBegun && !before.isOver) {
             runtime.start(() -> begin.complete(this));
         }

@@ -83,6 +83,20 @@ class ClientLeaseTest {
         assertThat(states).isEmpty();
     }
 
+    /// A renewal reports whole seconds, and at least one.
+    @Test
+    void keepsTheGrantedTtlIfTheGrantIsSlow() {
+        var server = members.alone();
+        var ttl = Duration.ofMillis(2_500);
+        server.running().process().control().pause();
+        var lease = client(List.of(server)).asyncLeases().keepAlive(ttl, states::add);
+
+        members.advance(Duration.ofSeconds(1));
+        server.running().process().control().resume();
+
+        assertThat(members.await(lease).ttl()).isEqualTo(ttl);
+    }
+
     @Test
     void survivesItsLeader() {
         var servers = members.three();
