@@ -86,7 +86,9 @@ final class SnapshotReceiver {
     }
 
     void onProbe(MemberId from, long probedTerm) {
-        link.send(from, new SnapshotAck(probedTerm, usableIndex(), null, 0, false));
+        // Deltas would continue a snapshot that is distrusted.
+        var index = usableIndex() == local.latestIndex() ? usableIndex() : 0;
+        link.send(from, new SnapshotAck(probedTerm, index, null, 0, false));
     }
 
     void onOffer(MemberId from, SnapshotOffer offer) {

@@ -506,6 +506,19 @@ class TransferTest {
     }
 
     @Test
+    void sendsTheWholeToAReceiverThatDistrustsItsSnapshot(@TempDir Path directory)
+            throws IOException {
+        try (var _ = withDelta(directory)) {
+            follower.takeSnapshot(new EntryId(2, 12));
+            follower.receiver.distrustLatest();
+
+            transfer();
+
+            assertThat(group.sentBytes(SNAPSHOT)).isEqualTo(10_500);
+        }
+    }
+
+    @Test
     void rejectsDeltasThatContinueASnapshotThatItLacks(@TempDir Path directory) throws IOException {
         try (var _ = withDelta(directory)) {
             follower.takeSnapshot(LAST);
