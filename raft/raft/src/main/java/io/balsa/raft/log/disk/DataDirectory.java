@@ -101,6 +101,7 @@ public final class DataDirectory implements AutoCloseable {
             } else {
                 checkIdentity(path, expected);
                 repairFormat(path);
+                FileDisk.deleteDirectory(path.resolve(UNFINISHED)); // A crash may have left it.
                 FileDisk.syncWithParent(path);
             }
             return new DataDirectory(path, lockFile, isNew);
@@ -237,6 +238,8 @@ public final class DataDirectory implements AutoCloseable {
                 FileDisk.deleteDirectory(unfinished);
                 if (isNew) {
                     deleteEmpty(path, lock, failure);
+                } else if (!content(path).isEmpty()) {
+                    FileDisk.createDirectory(unfinished); // It marks what a crash has left.
                 }
                 throw failure;
             }

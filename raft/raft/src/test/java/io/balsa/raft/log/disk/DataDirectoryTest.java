@@ -307,6 +307,33 @@ class DataDirectoryTest {
         assertThat(path.resolve("log")).isEmptyDirectory();
     }
 
+    /// Otherwise the member would pass for an unfinished one if it lost its FORMAT file.
+    @Test
+    void deletesWhatACrashLeftOfACompleteCreation() throws IOException {
+        DataDirectory.create(path, CLUSTER, MemberId.of(1), DataDirectoryTest::writeALog);
+        Files.createDirectory(path.resolve("balsa-unfinished"));
+
+        DataDirectory.open(path, CLUSTER, MemberId.of(1)).close();
+
+        assertThat(path.resolve("balsa-unfinished")).doesNotExist();
+    }
+
+    @Test
+    void canBeCreatedAfterACrashAndThenAFailure() throws IOException {
+        Files.createDirectories(path.resolve("balsa-unfinished"));
+        Files.createDirectories(path.resolve("log/moved"));
+        DataDirectory.Content failing =
+                _ -> {
+                    throw new IOException("damaged");
+                };
+        assertThatThrownBy(() -> DataDirectory.create(path, CLUSTER, MemberId.of(1), failing))
+                .hasMessage("damaged");
+
+        DataDirectory.create(path, CLUSTER, MemberId.of(1), DataDirectoryTest::writeALog);
+
+        assertThat(path.resolve("log")).isEmptyDirectory();
+    }
+
     private static void writeALog(DataDirectory directory) throws IOException {
         var _ = directory.disk("log");
     }
