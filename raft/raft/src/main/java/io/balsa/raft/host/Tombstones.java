@@ -37,10 +37,12 @@ final class Tombstones {
                 var member = MemberId.of(Long.parseLong(parts.group(2)));
                 deleted.merge(group, member, BinaryOperator.maxBy(MemberId::compareTo));
                 if (parts.group(3).equals("deleting")) {
-                    unfinished.put(group, member);
+                    unfinished.merge(group, member, BinaryOperator.maxBy(MemberId::compareTo));
                 }
             }
         }
+        // A failure may have left an earlier one, whose data a later deletion has covered.
+        unfinished.entrySet().removeIf(each -> !each.getValue().equals(deleted.get(each.getKey())));
     }
 
     /// The member id of the group's current or next replica. Can be called on any thread.
@@ -63,15 +65,21 @@ final class Tombstones {
         disk.grow(name(group, member, "deleting")).close();
         unfinished.put(group, member);
         var previous = deleted.put(group, member);
-        if (previous != null) {
-            disk.delete(name(group, previous, "deleted"));
+        try {
+            if (previous != null) {
+                disk.delete(name(group, previous, "deleted"));
+            }
+        } catch (IOException ignored) {
+            // Only the latest one counts.
         }
     }
 
     /// Durably records that the data is gone. Data found from now on is the next replica's.
     void finish(GroupId group) throws IOException {
         var member = requireNonNull(unfinished.get(group));
-        disk.rename(name(group, member, "deleting"), name(group, member, "deleted"));
+        var deleting = name(group, member, "deleting");
+        disk.grow(deleting).close(); // A failed attempt may have renamed it.
+        disk.rename(deleting, name(group, member, "deleted"));
         unfinished.remove(group);
     }
 
