@@ -64,6 +64,26 @@ class CorruptDataTest {
     }
 
     @Test
+    void anIdleLeaderReplacesACorruptSnapshotThatAFollowerNeeds() throws IOException {
+        var behind = stoppedFollowerWithASnapshot();
+        var leader =
+                members.leader(
+                        members.cluster().members().stream()
+                                .filter(SimulatedServer::isUp)
+                                .toList());
+        members.await(leader.running().member().node().trigger().snapshot());
+        for (var name : leader.disk().list()) {
+            if (name.endsWith(".snapshot") || name.endsWith(".delta")) {
+                leader.disk().flipBit(name, Byte.SIZE * 4_200L);
+            }
+        }
+
+        behind.start();
+
+        assertRecovers(behind);
+    }
+
+    @Test
     void aMemberThatCanReplayItsLogIsStillForced() throws IOException {
         var last = stoppedFollowerWithASnapshot("10000");
         var cluster = requireNonNull(last.identity()).cluster();

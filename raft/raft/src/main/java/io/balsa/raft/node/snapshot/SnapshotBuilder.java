@@ -51,6 +51,7 @@ public final class SnapshotBuilder {
     private volatile boolean isBuilding;
     private volatile boolean isStoring;
     private volatile boolean isPeriodElapsed;
+    private volatile boolean isLatestCorrupt;
     private volatile boolean isStopping;
 
     /// Set while the snapshot in progress is being aborted, and called when its view is closed.
@@ -97,6 +98,12 @@ public final class SnapshotBuilder {
         return future;
     }
 
+    /// Requests a full snapshot, even if nothing was applied since the latest one, which is
+    /// corrupt. The apply lane must be woken afterwards.
+    void replaceLatest() {
+        isLatestCorrupt = true;
+    }
+
     /// Counts the entries that a durable state machine has applied since the latest snapshot,
     /// because they are not applied again. Called before the lanes start.
     public void countApplied(PersistedState found, EntrySizeTable sizes) {
@@ -133,18 +140,20 @@ public final class SnapshotBuilder {
     }
 
     private void takeViewIfDue(Machine<?> machine, SnapshotMetadata metadata) throws IOException {
-        var isRequested = isPeriodElapsed || !requested.isEmpty();
+        var isRequested = isWanted();
         if (isBuilding || !(isRequested || policy.isReached(entries, bytes))) {
             return;
         }
         isPeriodElapsed = false;
+        var replaces = isLatestCorrupt;
+        isLatestCorrupt = false;
         var latest = store.latest();
         var covered = latest == null ? EntryId.NONE : latest.last();
-        if (covered.index() >= metadata.last().index()) {
+        if (covered.index() >= metadata.last().index() + (replaces ? 1 : 0)) {
             complete(takeRequested(), covered);
             return;
         }
-        var delta = latest == null || hasNoViews ? null : machine.delta();
+        var delta = latest == null || replaces || hasNoViews ? null : machine.delta();
         if (delta == null
                 && !isRequested
                 && !SnapshotPolicy.isFullSnapshotDue(bytes, store.chain().baseBytes())) {
@@ -213,7 +222,7 @@ public final class SnapshotBuilder {
 
     /// Whether the apply lane must start a snapshot.
     public boolean isWanted() {
-        return isPeriodElapsed || !requested.isEmpty();
+        return isPeriodElapsed || isLatestCorrupt || !requested.isEmpty();
     }
 
     private void build(PendingView pending, LongSupplier nanosTaken, Observer observer) {

@@ -63,6 +63,10 @@ public final class SnapshotLanes {
                         index -> apply.appliedIndex().getAsLong() >= index && !builder.isStoring(),
                         setup.snapshots().transfer());
         traffic = new SnapshotTransferLane(source, link, report, term, setup.environment());
+        traffic.onCorrupt(() -> {
+            builder.replaceLatest();
+            consider.run();
+        });
     }
 
     private @Nullable BackgroundMerge merge(

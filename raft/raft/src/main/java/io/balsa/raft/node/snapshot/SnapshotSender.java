@@ -68,6 +68,7 @@ final class SnapshotSender {
     private final Set<MemberId> withCorruptDeltas = new HashSet<>();
 
     private Permits.Permit permit = new Permits(1).permit(() -> {});
+    private Runnable onCorrupt = () -> {};
     private volatile Map<MemberId, SnapshotTransfer> progress = Map.of();
 
     private record Request(MemberId from, BlockRequest block) {}
@@ -115,6 +116,11 @@ final class SnapshotSender {
     /// Sends snapshots only while it holds `permit`, for which the groups of a host compete.
     void share(Permits.Permit permit) {
         this.permit = permit;
+    }
+
+    /// Calls `listener` whenever the latest full snapshot turns out to be corrupt.
+    void onCorrupt(Runnable listener) {
+        onCorrupt = listener;
     }
 
     /// The transfers in progress. Can be called on any thread.
@@ -290,6 +296,9 @@ final class SnapshotSender {
                         transfer.to,
                         e.getMessage());
             }
+            if (e instanceof CorruptSnapshotException) {
+                onCorrupt.run();
+            }
             cancel(transfer.to);
             report.accept(new Event.SnapshotFailed(transfer.to)); // The core retries after a pause.
         }
@@ -334,6 +343,9 @@ final class SnapshotSender {
             link.send(to, new Block(request, null));
             var transfer = transfers.get(to);
             if (e instanceof CorruptSnapshotException && transfer != null) {
+                if (transfer.snapshot != null && !transfer.snapshot.id().isDelta()) {
+                    onCorrupt.run();
+                }
                 withCorruptDeltas.add(to);
                 fail(transfer, String.valueOf(e.getMessage()));
             }

@@ -69,6 +69,11 @@ public final class SnapshotTransferLane {
                         observer);
     }
 
+    /// See [SnapshotSender#onCorrupt]. Call it before the lane runs.
+    void onCorrupt(Runnable listener) {
+        sender.onCorrupt(listener);
+    }
+
     public void send(MemberId to, long term) {
         add(() -> sender.begin(to, term));
     }
