@@ -282,7 +282,7 @@ final class Replicas<R> {
                         .whenComplete((ignored, failure) -> {
                             if (failure != null && !(failure instanceof RaftException.Stopped)) {
                                 LOG.error(
-                                        "group {}: cannot {}: {}. The next start of the host tries again",
+                                        "group {}: cannot {}: {}. A restart tries again",
                                         group.value(),
                                         what,
                                         failure.getMessage(),
