@@ -3,6 +3,7 @@ package io.balsa.raft.rocksdb;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
 import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.disk.FileStatus;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.segment.UnusableMarkerFile;
 import io.balsa.raft.model.Ballot;
@@ -52,10 +53,10 @@ public final class RocksLogFiles implements LogFiles {
     public LogStore open() throws IOException {
         UnusableMarkerFile.check(FileDisk.open(directory));
         var database = directory.resolve(DATABASE);
-        if (!Files.exists(database)) {
+        if (!FileStatus.exists(database)) {
             // A replacement is complete before the corrupt log is quarantined.
-            if (!Files.exists(directory.resolve(QUARANTINED))
-                    || !Files.exists(directory.resolve(NEW))) {
+            if (!FileStatus.exists(directory.resolve(QUARANTINED))
+                    || !FileStatus.exists(directory.resolve(NEW))) {
                 create(Ballot.NONE);
             }
             move(NEW, DATABASE);
@@ -98,7 +99,7 @@ public final class RocksLogFiles implements LogFiles {
         FileDisk.deleteDirectory(directory.resolve(OLD));
         create(ballotAfterLoss());
         // Of two corrupt logs the first is kept: the second one's content came from other members.
-        move(DATABASE, Files.exists(directory.resolve(QUARANTINED)) ? OLD : QUARANTINED);
+        move(DATABASE, FileStatus.exists(directory.resolve(QUARANTINED)) ? OLD : QUARANTINED);
         move(NEW, DATABASE);
         FileDisk.deleteDirectory(directory.resolve(OLD));
     }

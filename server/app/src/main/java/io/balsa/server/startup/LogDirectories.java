@@ -5,6 +5,7 @@ import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.disk.FileStatus;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.segment.SegmentedLog;
@@ -71,12 +72,12 @@ public final class LogDirectories {
 
     /// The kind of the existing log, or `wanted` if there is none.
     public LogKind present(LogKind wanted) throws IOException {
-        var hasRocks = Files.exists(path(LogKind.ROCKSDB, ""));
+        var hasRocks = FileStatus.exists(path(LogKind.ROCKSDB, ""));
         return hasRocks == hasSegments() ? wanted : hasRocks ? LogKind.ROCKSDB : LogKind.SEGMENTED;
     }
 
     private boolean hasSegments() throws IOException {
-        return Files.exists(path(LogKind.SEGMENTED, "")) && SegmentedLog.exists(segments());
+        return FileStatus.exists(path(LogKind.SEGMENTED, "")) && SegmentedLog.exists(segments());
     }
 
     /// The files of a log, not yet opened.
@@ -148,7 +149,7 @@ public final class LogDirectories {
         for (var kind : LogKind.values()) {
             FileDisk.deleteDirectory(path(kind, UNFINISHED));
             FileDisk.deleteDirectory(path(kind, OBSOLETE));
-            if (kind != kept && Files.exists(path(kind, ""))) {
+            if (kind != kept && FileStatus.exists(path(kind, ""))) {
                 move(path(kind, ""), path(kind, OBSOLETE));
                 FileDisk.deleteDirectory(path(kind, OBSOLETE));
             }

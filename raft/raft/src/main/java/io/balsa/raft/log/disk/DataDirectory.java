@@ -93,17 +93,17 @@ public final class DataDirectory implements AutoCloseable {
         var lockFile = DirectoryLock.acquire(path);
         try {
             var expected = new Identity(FIRST_VERSION, clusterId, member.value(), group);
-            var isNew = !Files.exists(path.resolve(FORMAT));
+            var isNew = !FileStatus.exists(path.resolve(FORMAT));
             if (isNew) {
                 rejectUnknownFiles(path);
                 write(path, expected);
-                Files.deleteIfExists(path.resolve(DISCARDED));
             } else {
                 checkIdentity(path, expected);
                 repairFormat(path);
                 FileDisk.deleteDirectory(path.resolve(UNFINISHED)); // A crash may have left it.
                 FileDisk.syncWithParent(path);
             }
+            Files.deleteIfExists(path.resolve(DISCARDED));
             return new DataDirectory(path, lockFile, isNew);
         } catch (IOException | RuntimeException failure) {
             lockFile.close();
@@ -116,9 +116,9 @@ public final class DataDirectory implements AutoCloseable {
     /// @throws IOException when it is in use, or is not a data directory that this version can read
     public static DataDirectory openExisting(Path root) throws IOException {
         var path = root.toAbsolutePath().normalize();
-        if (!Files.isDirectory(path)) {
+        if (!FileStatus.isDirectory(path)) {
             throw new IOException(
-                    Files.exists(path)
+                    FileStatus.exists(path)
                             ? "it is a file: specify a member's data directory"
                             : "no such directory");
         }
@@ -139,7 +139,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /// Whether a member has ever used `root` as its data directory.
     public static boolean exists(Path root) {
-        return Files.exists(root.resolve(FORMAT));
+        return FileStatus.exists(root.resolve(FORMAT));
     }
 
     /// The member to which a directory belongs.
@@ -160,7 +160,9 @@ public final class DataDirectory implements AutoCloseable {
     ///
     /// @throws IOException when it has files, but no owner
     public static void rejectUnknownFiles(Path path) throws IOException {
-        if (!Files.exists(path) || Files.exists(path.resolve(FORMAT)) || isDiscarded(path)) {
+        if (!FileStatus.exists(path)
+                || FileStatus.exists(path.resolve(FORMAT))
+                || isDiscarded(path)) {
             return;
         }
         var unknown = content(path);
@@ -192,7 +194,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /// Whether a directory has had no owner since [#discard] began.
     public static boolean isDiscarded(Path root) {
-        return !exists(root) && Files.exists(root.resolve(DISCARDED));
+        return !exists(root) && FileStatus.exists(root.resolve(DISCARDED));
     }
 
     /// The files in a directory that keep it from counting as empty, sorted by name.
@@ -225,7 +227,7 @@ public final class DataDirectory implements AutoCloseable {
             throws IOException {
         var path = root.toAbsolutePath().normalize();
         var unfinished = path.resolve(UNFINISHED);
-        var isNew = !Files.exists(path);
+        var isNew = !FileStatus.exists(path);
         FileDisk.createDirectory(path);
         checkCanCreate(path);
         var lock = DirectoryLock.acquire(path);
@@ -282,7 +284,8 @@ public final class DataDirectory implements AutoCloseable {
 
     /// Files next to an unfinished directory were moved out of it.
     private static boolean isUnfinished(Path path) {
-        return Files.isDirectory(path.resolve(UNFINISHED)) && !Files.exists(path.resolve(FORMAT));
+        return FileStatus.isDirectory(path.resolve(UNFINISHED))
+                && !FileStatus.exists(path.resolve(FORMAT));
     }
 
     private static void checkCanCreate(Path path) throws IOException {
@@ -379,7 +382,7 @@ public final class DataDirectory implements AutoCloseable {
     /// this returns. After a crash before that, some of its files may remain.
     public void deleteDisk(String name) throws IOException {
         var directory = root.resolve(name);
-        if (Files.exists(directory)) {
+        if (FileStatus.exists(directory)) {
             FileDisk.deleteDirectory(directory);
             FileDisk.sync(parentOf(directory));
         }
@@ -585,7 +588,7 @@ public final class DataDirectory implements AutoCloseable {
 
         LazyDisk(Path directory) throws IOException {
             this.directory = directory;
-            disk = Files.isDirectory(directory) ? FileDisk.open(directory) : null;
+            disk = FileStatus.isDirectory(directory) ? FileDisk.open(directory) : null;
         }
 
         private synchronized Disk created() throws IOException {

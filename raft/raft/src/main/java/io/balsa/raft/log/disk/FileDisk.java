@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -253,11 +253,9 @@ public final class FileDisk implements Disk {
     @Override
     public boolean exists(String name) throws IOException {
         try {
-            // Files.exists would also return false after an I/O error.
-            directory.getFileSystem().provider().checkAccess(path(name));
-            return true;
-        } catch (NoSuchFileException missing) {
-            return false;
+            return FileStatus.exists(path(name));
+        } catch (UncheckedIOException failure) {
+            throw failure.getCause();
         }
     }
 

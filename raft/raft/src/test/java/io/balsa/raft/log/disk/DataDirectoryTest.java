@@ -334,6 +334,15 @@ class DataDirectoryTest {
         assertThat(path.resolve("log")).isEmptyDirectory();
     }
 
+    /// A link to itself fails like a disk that cannot be read.
+    @Test
+    void doesNotTakeAFailureToLookForADirectoryWithoutAnOwner() throws IOException {
+        var format = Files.createDirectories(path).resolve("FORMAT");
+        Files.createSymbolicLink(format, format);
+
+        assertThatThrownBy(() -> DataDirectory.ownerOf(path)).hasMessageContaining("cannot check");
+    }
+
     private static void writeALog(DataDirectory directory) throws IOException {
         var _ = directory.disk("log");
     }

@@ -1,10 +1,10 @@
 package io.balsa.server.startup.directory;
 
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.disk.FileStatus;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +31,10 @@ public final class LogLocation {
     /// @throws IOException if it is missing
     public static Path of(DataDirectory directory) throws IOException {
         var link = directory.path().resolve(LINK);
-        if (!Files.exists(link, NOFOLLOW_LINKS)) {
+        if (!FileStatus.isSymbolicLink(link) && !FileStatus.exists(link)) {
             return directory.path();
         }
-        if (!Files.isDirectory(link)) {
+        if (!FileStatus.isDirectory(link)) {
             throw missing(directory, Files.readSymbolicLink(link));
         }
         return link;
@@ -49,7 +49,7 @@ public final class LogLocation {
             throws IOException {
         var link = directory.subdirectory(LINK);
         if (configured == null) {
-            if (Files.isSymbolicLink(link)) {
+            if (FileStatus.isSymbolicLink(link)) {
                 // A copy of a data directory must not write to the log of the original.
                 throw new IOException(
                         ("the log of %s is in %s: set storage.log_dir (etcd's --wal-dir) to its"
@@ -60,7 +60,7 @@ public final class LogLocation {
             return;
         }
         var parent = configured.toAbsolutePath().normalize();
-        if (Files.isSymbolicLink(link)) {
+        if (FileStatus.isSymbolicLink(link)) {
             follow(directory, parent.resolve(Files.readSymbolicLink(link).getFileName()));
         } else {
             link(directory, copy(directory, parent, logs));
@@ -72,7 +72,7 @@ public final class LogLocation {
 
     /// The operator may have moved the configured directory.
     private static void follow(DataDirectory directory, Path location) throws IOException {
-        if (!Files.isDirectory(location)) {
+        if (!FileStatus.isDirectory(location)) {
             throw missing(directory, location);
         }
         if (!Files.readSymbolicLink(directory.path().resolve(LINK)).equals(location)) {
@@ -108,7 +108,7 @@ public final class LogLocation {
         var location = Files.createTempDirectory(parent, "balsa-");
         try {
             for (var log : logs) {
-                if (Files.isDirectory(directory.path().resolve(log))) {
+                if (FileStatus.isDirectory(directory.path().resolve(log))) {
                     copyDurably(directory.path().resolve(log), location.resolve(log));
                 }
             }

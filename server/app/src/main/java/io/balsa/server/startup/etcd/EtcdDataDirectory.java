@@ -9,6 +9,7 @@ import com.google.protobuf.UnknownFieldSet;
 
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.disk.FileStatus;
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.backup.restore.RestoredStore;
@@ -82,7 +83,7 @@ public final class EtcdDataDirectory {
 
     /// Checks that a directory which is to be a member's own does not have etcd's layout.
     public static void checkIsNotOne(Path root) throws StartException {
-        if (!DataDirectory.exists(root) && Files.isDirectory(root.resolve("member"))) {
+        if (!DataDirectory.exists(root) && FileStatus.isDirectory(root.resolve("member"))) {
             new EtcdDataDirectory(root, null).check();
             throw new StartException(
                     "%s has etcd's layout: start it with 'balsa etcd --data-dir %1$s'"
@@ -100,7 +101,7 @@ public final class EtcdDataDirectory {
                 create(restore.get(), config);
                 FileDisk.rename(snap, importing.resolve(IMPORTED));
             }
-            if (Files.exists(importing.resolve(IMPORTED))) {
+            if (FileStatus.exists(importing.resolve(IMPORTED))) {
                 FileDisk.rename(importing, data());
                 log().info(
                                 "the import is complete. {} is no longer needed",
@@ -116,13 +117,13 @@ public final class EtcdDataDirectory {
     private Optional<RestoredWal> pendingRestore() throws StartException {
         try {
             var restore = RestoredWal.read(wal);
-            var hasDatabase = Files.exists(snap.resolve("db"));
+            var hasDatabase = FileStatus.exists(snap.resolve("db"));
             if (restore.isEmpty() && (hasDatabase || !RestoredWal.segments(wal).isEmpty())) {
                 throw new StartException(migrationAdvice(), null);
             }
             if (hasDatabase
                     && (DataDirectory.exists(data())
-                            || Files.exists(importing.resolve(IMPORTED)))) {
+                            || FileStatus.exists(importing.resolve(IMPORTED)))) {
                 throw new StartException(
                         ("%s holds both the data of a member and a newly restored snapshot, %s."
                                         + " Restore into an empty directory, or move the snapshot"
@@ -234,7 +235,7 @@ public final class EtcdDataDirectory {
 
         /// The segments of any log of etcd in `directory`.
         static List<Path> segments(Path directory) throws IOException {
-            if (!Files.isDirectory(directory)) {
+            if (!FileStatus.isDirectory(directory)) {
                 return List.of();
             }
             try (var files = Files.list(directory)) {
