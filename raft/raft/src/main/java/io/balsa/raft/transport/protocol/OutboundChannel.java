@@ -50,6 +50,11 @@ public final class OutboundChannel {
     public void open(StreamListener listener, ChannelHandler... handlers) {
         this.listener = listener;
         var connecting = connect(handlers);
+        if (connecting.isDone() && !connecting.channel().isRegistered()) {
+            // Without a socket, as at the limit of open files, it has no loop and cannot be closed.
+            sockets.eventLoop().loop().execute(() -> onConnected(connecting));
+            return;
+        }
         channel = connecting.channel();
         connecting.addListener((ChannelFuture connected) -> onConnected(connected));
     }
