@@ -50,6 +50,7 @@ public final class Credentials implements AutoCloseable {
     private volatile Current current;
     private volatile List<Object> stamps = List.of();
     private TlsFileContents lastLoaded;
+    private @Nullable TlsFileContents lastRejected;
     private RevocationList revocations;
     private @Nullable RevocationList seenRevocations;
     private @Nullable TlsFileContents seen;
@@ -214,12 +215,16 @@ public final class Credentials implements AutoCloseable {
         seen = found;
     }
 
+    /// Files that are rejected are tried again, because a certificate may not be valid yet.
     private void reload(TlsFileContents found) {
-        lastLoaded = found;
         try {
             use(LoadedCredentials.of(found, clock.instant()));
+            lastLoaded = found;
         } catch (TlsException broken) {
-            keep(String.valueOf(broken.getMessage()));
+            if (!found.equals(lastRejected)) {
+                lastRejected = found;
+                keep(String.valueOf(broken.getMessage()));
+            }
         }
     }
 

@@ -15,6 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.concurrent.atomic.AtomicReference;
 
 class CredentialsTest {
     @TempDir private Path directory = Path.of("");
@@ -167,6 +171,26 @@ class CredentialsTest {
 
             authority.issue("member").write(directory, "member");
             poll(credentials);
+            assertThat(credentials.context()).isNotSameAs(first);
+        }
+    }
+
+    /// The clock of its issuer is ahead.
+    @Test
+    void usesANewCertificateOnceItIsValid() throws Exception {
+        var now = new AtomicReference<>(Instant.now());
+        InstantSource time = now::get;
+        try (var credentials =
+                Credentials.unwatched("a test", files, time.withZone(ZoneOffset.UTC))) {
+            var first = credentials.context();
+            now.set(Instant.EPOCH);
+            authority.issue("member").write(directory, "member");
+            poll(credentials);
+            assertThat(credentials.context()).isSameAs(first);
+
+            now.set(Instant.now());
+            poll(credentials);
+
             assertThat(credentials.context()).isNotSameAs(first);
         }
     }
