@@ -297,6 +297,7 @@ final class SnapshotSender {
                         e.getMessage());
             }
             if (e instanceof CorruptSnapshotException) {
+                withCorruptDeltas.add(transfer.to);
                 onCorrupt.run();
             }
             cancel(transfer.to);
