@@ -31,7 +31,7 @@ public final class TolerantDisk implements Disk {
 
     private Disk changeable() throws IOException {
         if (hasUnreadablePages) {
-            throw new IOException("a part of the disk has become unreadable: try again");
+            throw new IOException("a part of the disk is unreadable, so nothing is changed");
         }
         return disk;
     }
@@ -68,7 +68,9 @@ public final class TolerantDisk implements Disk {
 
     @Override
     public void delete(String name) throws IOException {
-        changeable().delete(name);
+        if (!hasUnreadablePages) { // What is obsolete may as well stay.
+            disk.delete(name);
+        }
     }
 
     private final class File implements DiskFile {

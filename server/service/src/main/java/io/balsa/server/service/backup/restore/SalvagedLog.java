@@ -61,9 +61,16 @@ final class SalvagedLog implements Closeable {
         var remains = LogRemains.scan(disk);
         var spans = new ArrayList<>(remains.spans());
         spans.forEach(span -> readers.put(span, remains::read));
-        return disk.hasUnreadablePages()
-                ? spans
-                : open(new SegmentFiles(disk, segments.segmentBytes()), spans);
+        try {
+            return disk.hasUnreadablePages()
+                    ? spans
+                    : open(new SegmentFiles(disk, segments.segmentBytes()), spans);
+        } catch (IOException failure) {
+            if (!disk.hasUnreadablePages()) {
+                throw failure;
+            }
+            return spans; // It has tried to repair its ballot, for instance.
+        }
     }
 
     /// Adds what the log has if it opens, before the `spans` that a scan has found.

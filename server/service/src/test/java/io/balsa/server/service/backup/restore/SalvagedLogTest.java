@@ -15,6 +15,8 @@ import io.balsa.raft.spi.LogWrite;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -48,16 +50,17 @@ class SalvagedLogTest {
         assertThat(salvage(own, other, log("1/1 2/2 2/3"))).isEqualTo("1/1 2/2 2/3 2/4");
     }
 
-    @Test
-    void anUnreadableSectorCostsOnlyWhatIsInIt() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"0000000001.log, 32768", "ballot, 0"})
+    void anUnreadableSectorCostsOnlyWhatIsInIt(String name, long position) throws IOException {
         var disk = ((SegmentFiles) log("1/1 1/2", "1/3")).disk();
         var faulty =
                 proxy(
                         Disk.class,
                         (_, method, arguments) -> {
                             var result = method.invoke(disk, arguments);
-                            return result instanceof DiskFile file
-                                    ? withBadSector(file, SEGMENT_BYTES / 2)
+                            return result instanceof DiskFile file && file.name().equals(name)
+                                    ? withBadSector(file, position)
                                     : result;
                         });
 
