@@ -113,7 +113,7 @@ class MutatedRevisionFilesTest {
     private void readAsOfflineToolsDo() throws IOException {
         RevisionFileReport.of(replica.disk);
         try (var latest = new LatestInFiles()) {
-            latest.add(replica.disk);
+            latest.add(replica.disk, true);
         }
     }
 

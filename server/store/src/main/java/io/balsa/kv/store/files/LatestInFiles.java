@@ -32,9 +32,15 @@ public final class LatestInFiles implements Closeable {
 
     private record Change(ValueAddress address, KeyValue result) {}
 
-    /// Reads all files of one member.
-    public void add(Disk disk) throws IOException {
-        for (var suffix : List.of(FileName.FINISHED, FileName.RECEIVED, FileName.TAIL)) {
+    /// Reads the files of one member.
+    ///
+    /// @param withReceived whether to include those that wait for a snapshot. They may be far ahead
+    ///   of its log, or its own if it has lost its snapshot
+    public void add(Disk disk, boolean withReceived) throws IOException {
+        for (var suffix :
+                withReceived
+                        ? List.of(FileName.FINISHED, FileName.RECEIVED, FileName.TAIL)
+                        : List.of(FileName.FINISHED, FileName.TAIL)) {
             for (var name : FileName.list(disk, suffix)) {
                 opened.add(disk.open(name.with(suffix)));
                 add(opened.getLast(), name);

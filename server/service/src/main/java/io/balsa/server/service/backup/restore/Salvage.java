@@ -198,7 +198,7 @@ public final class Salvage {
     /// Nothing tells which entries of the log the files lack, so it is not replayed.
     private void restoreFromFiles(List<Source> sources, LatestInFiles files) throws IOException {
         for (var source : sources) {
-            files.add(source.revisions);
+            files.add(source.revisions, true);
         }
         var keyValues = files.keyValues();
         if (keyValues.isEmpty()) {
@@ -300,7 +300,7 @@ public final class Salvage {
         isBridged = true;
         try (var files = new LatestInFiles()) {
             for (var source : sources) {
-                files.add(source.revisions);
+                files.add(source.revisions, last.index() == 0);
             }
             var lastPut = files.lastPut();
             if (lastPut != null && lastPut.modRevision() > before) {
