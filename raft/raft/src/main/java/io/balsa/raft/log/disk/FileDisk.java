@@ -227,11 +227,10 @@ public final class FileDisk implements Disk {
     @Override
     public GrowingFile grow(String name) throws IOException {
         var path = path(name);
-        var isNew = !Files.exists(path);
         FileChannel channel = null;
         try {
             channel = FileChannel.open(path, CREATE, WRITE);
-            if (isNew) {
+            if (channel.size() == 0) { // It is new, or the attempt to create it has failed here.
                 sync(directory);
             }
             return new AppendedFile(name, channel);
