@@ -472,7 +472,7 @@ public final class FileDisk implements Disk {
                 try {
                     fillWithZeros(path, bytes, this::rest);
                     isWhole.complete(true);
-                } catch (IOException | RuntimeException e) {
+                } catch (IOException | RuntimeException | OutOfMemoryError e) {
                     isWhole.complete(false);
                 }
             }
