@@ -144,6 +144,13 @@ class RaftNodeTest {
     void waitsForSpaceWhenAllDisksAreFullAndLosesNothing() throws Exception {
         var leader = awaitLeader();
         propose(leader.state().member(), "before").get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        // A quorum need not include the leader, whose disk would then be full one entry early.
+        var last = leader.state().log().appliedIndex();
+        for (var node : nodes.values()) {
+            node.await()
+                    .until("a durable log", state -> state.log().durableIndex() >= last, TIMEOUT)
+                    .join();
+        }
 
         stores.values().forEach(store -> store.isFull = true);
         var stranded = leader.propose(UTF_8.encode("stranded"));
