@@ -72,6 +72,7 @@ class SeamsTest {
                 .that(
                         areNot(
                                 "io.balsa.raft.log.disk.FileDisk",
+                                "io.balsa.raft.log.disk.FileStatus",
                                 "io.balsa.raft.log.disk.DirectFile",
                                 "io.balsa.raft.log.disk.DataDirectory",
                                 "io.balsa.raft.log.disk.WindowsDisk",
