@@ -75,16 +75,25 @@ public abstract class LogDirectoryCrashContract {
             throws IOException {
         var random = new SplittableRandom(CHANGES);
         var failures = 0;
+        var grownBefore = List.<String>of();
         for (var i = 0; i < CHANGES / 2; i++) {
             var files = read(place);
             var expected = workload.expected();
             workload.change(store);
             var possible = List.of(expected, workload.expected());
             var written = read(place);
-            for (var j = 0; j < FAILURES && isAppendedOnly(files, written); j++) {
+            // If other files grow than in the write before, the store may work in the background,
+            // and sync them in an order that is not known here.
+            var grown =
+                    written.keySet().stream()
+                            .filter(name -> !Arrays.equals(written.get(name), files.get(name)))
+                            .toList();
+            var isPlain = grown.equals(grownBefore) && isAppendedOnly(files, written);
+            for (var j = 0; j < FAILURES && isPlain; j++) {
                 assertRecovers(interrupted(files, written, random), possible);
                 failures++;
             }
+            grownBefore = grown;
         }
         return failures;
     }
