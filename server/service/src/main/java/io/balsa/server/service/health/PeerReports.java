@@ -3,6 +3,7 @@ package io.balsa.server.service.health;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.kv.store.command.RevisionTimes;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.service.runtime.ServiceRuntime;
@@ -104,8 +105,14 @@ public final class PeerReports implements ClusterClock.Peers {
     public synchronized List<Long> clockMillis() {
         return peers.values().stream()
                 .filter(peer -> age(peer.receivedAt) <= FRESH_NANOS)
+                .filter(peer -> peer.clockOffsets.size() > 1 || !isBehind(peer))
                 .map(this::clockMillis)
                 .toList();
+    }
+
+    /// After only one report, that may just be its delay.
+    private boolean isBehind(Peer peer) {
+        return runtime.wallClock().millis() - clockMillis(peer) > RevisionTimes.SKEW_MILLIS_MAX;
     }
 
     @Override

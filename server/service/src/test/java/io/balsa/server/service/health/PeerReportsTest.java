@@ -1,8 +1,11 @@
 package io.balsa.server.service.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.service.health.PeerReports.Known;
+import io.balsa.server.service.runtime.TestRuntime;
 import io.balsa.wire.v1.ClusterHealth.Member;
 import io.balsa.wire.v1.HealthReport;
 
@@ -15,5 +18,23 @@ class PeerReportsTest {
 
         assertThat(Member.newBuilder().setState(known.report().getState()).getState())
                 .isEqualTo(Member.State.STATE_UNSPECIFIED);
+    }
+
+    /// After a pause, the first reports of two members would agree on a time that is long past.
+    @Test
+    void oneReportThatMayBeLateOutvotesNoClock() {
+        try (var runtime = new TestRuntime(() -> 0)) {
+            var reports = new PeerReports(runtime, () -> fail("it needs no state"));
+            var late =
+                    HealthReport.newBuilder()
+                            .setSequence(1)
+                            .setSentUnixMs(runtime.wallClock().millis() - 5_000);
+
+            reports.add(MemberId.of(2), late.build());
+            assertThat(reports.clockMillis()).isEmpty();
+
+            reports.add(MemberId.of(2), late.setSequence(2).build());
+            assertThat(reports.clockMillis()).hasSize(1);
+        }
     }
 }
