@@ -53,6 +53,8 @@ public final class RestorePointsEqualTheStore implements Property {
     /// Includes those of former members, whose times stay in the backup.
     private final Set<Host> hosts = new LinkedHashSet<>();
 
+    private long committedTerm;
+
     public RestorePointsEqualTheStore(
             SimulatedCluster cluster, BackupTampering tampering, RandomGenerator random) {
         this.tampering = tampering;
@@ -63,13 +65,21 @@ public final class RestorePointsEqualTheStore implements Property {
         cluster.members().forEach(member -> hosts.add(member.host()));
         cluster.onStart(member -> hosts.add(member.host()));
         revisions.put(Long.MIN_VALUE, KvStore.FIRST_REVISION);
-        cluster.ledger().listen(_ -> revisions.put(world.now(), cluster.ledger().revision()));
+        cluster.ledger()
+                .listen(commit -> {
+                    revisions.put(world.now(), cluster.ledger().revision());
+                    committedTerm = commit.id().term();
+                });
     }
 
-    /// The status of the leader's backup; null without a leader.
+    /// The status of the leader's backup; null without a leader, or if it has yet to learn of a
+    /// successor, which may have expired what it promises.
     public @Nullable BackupStatus status() {
         var leader = cluster.leader();
-        var backup = leader == null ? null : leader.running().member().backups();
+        var backup =
+                leader == null || leader.state().term() < committedTerm
+                        ? null
+                        : leader.running().member().backups();
         return backup == null ? null : backup.status();
     }
 
