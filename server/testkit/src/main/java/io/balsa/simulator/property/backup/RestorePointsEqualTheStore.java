@@ -107,11 +107,7 @@ public final class RestorePointsEqualTheStore implements Property {
             var reader = new BackupReader(ownBranch(status.timeline()));
             restore(reader, new RestoreTarget.Revision(promised.revision()));
         } catch (IOException failure) {
-            if (damaged == null
-                    || (hasAccurateClocks()
-                            && damaged
-                                    < Host.worldTimeOf(promised.checked())
-                                            - CLOCK_TOLERANCE_NANOS)) {
+            if (damaged == null || (hasAccurateClocks() && !precedesDamage(promised))) {
                 fail(
                         "the status is %s, but a restore fails: %s"
                                 .formatted(status, failure.getMessage()));
@@ -133,6 +129,15 @@ public final class RestorePointsEqualTheStore implements Property {
                 fail("a restore fails: " + failure.getMessage());
             }
         }
+    }
+
+    /// Whether the checks that the status reports may have missed the last damage. False if the
+    /// clocks cannot tell.
+    public boolean precedesDamage(BackupStatus.Span promised) {
+        var damaged = tampering.damagedNanos();
+        return damaged != null
+                && hasAccurateClocks()
+                && damaged >= Host.worldTimeOf(promised.checked()) - CLOCK_TOLERANCE_NANOS;
     }
 
     /// The one that an operator would choose; without a clone's objects if they end the only one.

@@ -32,6 +32,9 @@ public final class ContinuousBackupWorkload implements Workload {
     private final boolean damages;
     private final boolean hasClones;
 
+    /// Objects are checked at least once per retention period.
+    private final boolean checksOften;
+
     /// The revision that the backup must reach in the end; 0 while there are faults.
     private long finalRevision;
 
@@ -48,7 +51,9 @@ public final class ContinuousBackupWorkload implements Workload {
         var overrides = context.settings().overrides();
         overrides.put("backup.url", "backups");
         overrides.put("backup.interval_secs", "1");
-        overrides.put("backup.retention_secs", context.any(List.of("1", "3", "3600")));
+        int retentionSeconds = context.any(List.of(1, 3, 3600));
+        overrides.put("backup.retention_secs", Integer.toString(retentionSeconds));
+        this.checksOften = retentionSeconds <= 3;
         var objectBytes = context.any(List.of(512, 4_096, 65_536));
         cluster.tune(tuning -> tuning.withBackupObjectBytes(objectBytes));
     }
@@ -78,8 +83,11 @@ public final class ContinuousBackupWorkload implements Workload {
     public List<String> pending() {
         var status = restores.status();
         var span = status == null || tampering.isForked(status.timeline()) ? null : status.span();
-        return span != null && span.revision() >= finalRevision
-                ? List.of()
-                : List.of("the backup of revision " + finalRevision);
+        if (span == null || span.revision() < finalRevision) {
+            return List.of("the backup of revision " + finalRevision);
+        }
+        return checksOften && restores.precedesDamage(span)
+                ? List.of("a check of the damaged backup")
+                : List.of();
     }
 }
