@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.TreeMap;
 
 /// Three members with real sockets and real disks.
@@ -163,6 +164,10 @@ class MatchingEngineIT {
         cluster.stop(leader);
 
         Polling.until("an election", () -> other.state().term() > term);
+        for (var id : List.of(leader % 3 + 1, (leader + 1) % 3 + 1)) {
+            cluster.member(id).node().switches().elect(true);
+        }
+        assertThat(cluster.awaitLeader()).isNotEqualTo(leader);
     }
 
     @Test
