@@ -423,12 +423,15 @@ public final class WatchHub implements AutoCloseable {
         private long bytes;
 
         /// Each owner that loads a change has its own copy of it.
-        private record EventId(long revision, Bytes key, boolean hasPrevious)
+        ///
+        /// @param previousRevision 0 if the event has no previous key-value
+        private record EventId(long revision, Bytes key, boolean isDelete, long previousRevision)
                 implements Comparable<EventId> {
             private static final Comparator<EventId> ORDER =
                     Comparator.comparingLong(EventId::revision)
                             .thenComparing(EventId::key)
-                            .thenComparing(EventId::hasPrevious);
+                            .thenComparing(EventId::isDelete)
+                            .thenComparingLong(EventId::previousRevision);
 
             /// Keeps the map fast if a client chooses keys whose hashes collide.
             @Override
@@ -443,7 +446,13 @@ public final class WatchHub implements AutoCloseable {
 
         @Override
         public byte[] encode(KeyChange change, boolean previous) {
-            var id = new EventId(change.keyValue().modRevision(), change.key(), previous);
+            var before = previous ? change.previous() : null;
+            var id =
+                    new EventId(
+                            change.keyValue().modRevision(),
+                            change.key(),
+                            change.isDelete(),
+                            before == null ? 0 : before.modRevision());
             var encoded = cached.get(id);
             if (encoded == null) {
                 if (bytes > BYTES_MAX) {

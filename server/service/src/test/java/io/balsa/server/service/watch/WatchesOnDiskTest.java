@@ -2,10 +2,12 @@ package io.balsa.server.service.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.runtime.IdleLane;
@@ -184,6 +186,27 @@ class WatchesOnDiskTest {
 
         assertThat(plain.shown(0)).hasSize(1);
         assertThat(changes.diskReads()).isZero();
+    }
+
+    /// Owners share encoded events.
+    @Test
+    void aKeyThatChangesTwiceInARevisionHasAnEventForEach() {
+        changes.put("a");
+        var client = watchWithPrevious("a");
+        var other = new RecordingClient();
+        hub.open(other, "other", other, _ -> null);
+        settle();
+
+        var deletion = new Operation.DeleteRange(KeyRange.ALL, false);
+        var put = new Operation.Put(Bytes.of("a"), Bytes.of("new"), false);
+        changes.commit(List.of(deletion, put));
+        settle();
+
+        var events = client.batches.getFirst().events();
+        assertThat(events.stream().map(event -> new String(event.encoded(false), UTF_8)))
+                .containsExactly("", "new");
+        assertThat(events.stream().map(event -> new String(event.encoded(true), UTF_8)))
+                .containsExactly("at 2.", "new");
     }
 
     private void putAndEvict(String... keys) {

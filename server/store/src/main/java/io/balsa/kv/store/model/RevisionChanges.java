@@ -10,8 +10,8 @@ import java.util.RandomAccess;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 
-/// The changes of one revision, in the order of the operations. Each key occurs once. The keys of a
-/// deleted range are in key order.
+/// The changes of one revision, in the order of the operations. The keys of a deleted range are in
+/// key order. A key is put at most once, but may also be deleted.
 ///
 /// @param list a [PagedChanges] if the revision [#isLarge]
 public record RevisionChanges(long revision, List<KeyChange> list) {
