@@ -103,7 +103,7 @@ final class EventDispatcher {
         if (upToDate.isEmpty()) {
             skipTo(log.lastRevision() + 1);
         }
-        if (watcher.next < upToDate.next) {
+        if (watcher.next < upToDate.next || watcher.next <= log.compactedRevision()) {
             return false;
         }
         addUpToDate(watcher);
@@ -324,11 +324,13 @@ final class EventDispatcher {
             }
         }
 
-        /// Runs on any thread, and returns how the hub's thread continues.
+        /// Runs on any thread, and returns how the hub's thread continues. As in etcd, a compaction
+        /// does not overtake the watches that are up to date.
         private Runnable fetch() {
             try {
                 var last = log.lastRevision();
-                var revisions = log.since(from, ROUND_CHANGES);
+                var recent = isBehind() ? null : log.sinceIfInMemory(from, ROUND_CHANGES);
+                var revisions = recent != null ? recent : log.since(from, ROUND_CHANGES);
                 return () -> collect(revisions, last);
             } catch (CompactedRevisionException compacted) {
                 var revision = compacted.compactedRevision();

@@ -8,7 +8,6 @@ import static java.util.Objects.requireNonNullElseGet;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
-import io.balsa.kv.store.mvcc.KeyChangeLog.CompactedRevisionException;
 import io.balsa.server.service.admission.Pacer;
 import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.memory.Ledger.Account;
@@ -199,22 +198,18 @@ final class WatchOwner {
         /// in memory wake all that may need them, because each owner reads the disk at its own
         /// expense.
         void step() {
-            try {
-                var last = log.lastRevision();
-                var revisions = log.sinceIfInMemory(next, STEP_CHANGES);
-                if (revisions == null) {
-                    skipIfLarge();
-                    return;
-                }
-                if (revisions.isEmpty()) { // The first revision has no changes.
-                    next = Math.max(next, last + 1);
-                }
-                for (var changes : revisions) {
-                    changes.list().forEach(change -> wake(change.key()));
-                    next = changes.revision() + 1;
-                }
-            } catch (CompactedRevisionException _) {
-                wakeAll();
+            var last = log.lastRevision();
+            var revisions = log.sinceIfInMemory(next, STEP_CHANGES);
+            if (revisions == null) {
+                skipIfLarge();
+                return;
+            }
+            if (revisions.isEmpty()) { // The first revision has no changes.
+                next = Math.max(next, last + 1);
+            }
+            for (var changes : revisions) {
+                changes.list().forEach(change -> wake(change.key()));
+                next = changes.revision() + 1;
             }
         }
 

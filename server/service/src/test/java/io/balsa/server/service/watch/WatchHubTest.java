@@ -208,6 +208,22 @@ class WatchHubTest {
         assertThat(hub.statistics().watches()).isEqualTo(2);
     }
 
+    /// A follower may apply a compaction together with the writes before it.
+    @Test
+    void aCompactionCancelsNoWatchThatWasUpToDate() {
+        stream.create(watch("a", 0), 0);
+        stream.create(watch("other", 0), 0);
+        settle();
+
+        changes.put("a", 3);
+        changes.compact(4);
+        stream.create(watch("a", 2), 0);
+        settle();
+
+        assertThat(revisions(0)).containsExactly(2L, 3L, 4L);
+        assertThat(client.configured).endsWith("2 created at 4", "2 compacted at 4").hasSize(4);
+    }
+
     @Test
     void cancelsASlowWatchThatACompactionOvertakes() {
         stream.create(watch("a", 0), 0);

@@ -105,7 +105,7 @@ public final class KeyChangeLog {
             throws CompactedRevisionException {
         var found = sinceIfInMemory(revision, changesMax);
         if (found != null) {
-            return found;
+            return uncompacted(revision, found);
         }
         try {
             return uncompacted(revision, onDisk(revision, lastRevision, changesMax));
@@ -126,17 +126,16 @@ public final class KeyChangeLog {
         return files.changes(first, last, changesMax, recentChangesMax);
     }
 
-    /// Like [#since], but returns null rather than read the disk.
-    public @Nullable List<RevisionChanges> sinceIfInMemory(long revision, int changesMax)
-            throws CompactedRevisionException {
+    /// Like [#since], but returns null rather than read the disk. It also returns changes that have
+    /// just been compacted, whose values may be unavailable.
+    public @Nullable List<RevisionChanges> sinceIfInMemory(long revision, int changesMax) {
         var found = new ArrayList<RevisionChanges>();
         var remaining = changesMax;
         var last = lastRevision;
         for (var next = Math.max(revision, MvccStore.FIRST_REVISION + 1); next <= last; next++) {
             var changes = recent.get(slot(next));
             if (changes == null || changes.revision() != next) {
-                var some = uncompacted(revision, found);
-                return some.isEmpty() ? null : some;
+                return found.isEmpty() ? null : found;
             }
             remaining -= changes.list().size();
             if (remaining < 0 && !found.isEmpty()) {
@@ -144,7 +143,7 @@ public final class KeyChangeLog {
             }
             found.add(changes);
         }
-        return uncompacted(revision, found);
+        return found;
     }
 
     /// Checked after reading, because a compaction may have removed some of the changes meanwhile.
@@ -199,12 +198,9 @@ public final class KeyChangeLog {
         recentKeyBytes -= keyBytes[slot];
     }
 
-    /// Removes the changes before the compacted revision.
+    /// Recent changes stay in memory, for the watches that are about to read them.
     void compact(Revisions compacted) {
         revisions = compacted;
-        while (firstRecent < compacted.changesFrom()) {
-            dropOldest();
-        }
     }
 
     /// Reads all changes so far from the files from now on, which know what is lost.
