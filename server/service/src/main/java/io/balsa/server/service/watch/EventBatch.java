@@ -81,6 +81,13 @@ public final class EventBatch {
         return events instanceof SelectedEvents || encoding(previous).bytes > ENCODED_BYTES_MAX;
     }
 
+    /// Whether a previous value has been declared lost. Needs no disk.
+    boolean lacksPrevious() {
+        return events instanceof SelectedEvents onDisk
+                ? onDisk.lacksPrevious
+                : events.stream().map(WatchEvent::change).anyMatch(WatchEvent::lacksPrevious);
+    }
+
     /// About how much memory a client needs to send it: for all events, or for a few pieces.
     long sendingBytes(boolean previous) {
         return isLarge(previous) ? PIECES_BYTES : encoding(previous).bytes;
@@ -218,6 +225,7 @@ public final class EventBatch {
         private final NavigableMap<Integer, Integer> runs;
 
         private int size;
+        private boolean lacksPrevious;
 
         // While events are selected.
         private final List<WatchEvent> first = new ArrayList<>();
@@ -246,6 +254,7 @@ public final class EventBatch {
             }
             nextIndex = index + 1;
             size++;
+            lacksPrevious |= WatchEvent.lacksPrevious(changes.get(index));
             if (heapBytes <= HEAP_BYTES_MAX) {
                 first.add(get(size - 1));
                 heapBytes += first.getLast().heapBytes();
@@ -259,7 +268,9 @@ public final class EventBatch {
 
         /// The same events for another reader.
         SelectedEvents copy() {
-            return new SelectedEvents(changes.copy(), encoder, runs, size);
+            var copy = new SelectedEvents(changes.copy(), encoder, runs, size);
+            copy.lacksPrevious = lacksPrevious;
+            return copy;
         }
 
         @Override

@@ -263,9 +263,11 @@ final class EventDispatcher {
     /// Starts sending events, or pauses the watch if its client is not ready. A paused watch reads
     /// them again later.
     private void offerSelected(Watcher watcher, EventBatch events, long revision) {
-        if (!watcher.stream
-                .client()
-                .isReadyFor(events.sendingBytes(watcher.options().previous()))) {
+        var previous = watcher.options().previous();
+        if (previous && events.isLarge(true) && events.lacksPrevious()) {
+            // A large response cannot be taken back once it has begun.
+            watcher.stream.endAsCompacted(watcher, revision + 1);
+        } else if (!watcher.stream.client().isReadyFor(events.sendingBytes(previous))) {
             remove(watcher);
             watcher.stream.enter(watcher, State.PAUSED);
         } else if (sendStep(watcher, events, revision)) {

@@ -78,6 +78,12 @@ public final class WatchEvent {
         return HEAP_BYTES + key().size();
     }
 
+    /// Whether the previous value has been declared lost.
+    static boolean lacksPrevious(KeyChange change) {
+        var before = change.previous();
+        return before != null && before.isLost();
+    }
+
     void requirePrevious() {
         needsPrevious = true;
     }

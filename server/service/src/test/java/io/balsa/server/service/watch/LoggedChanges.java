@@ -12,6 +12,7 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.RevisionChanges;
+import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.kv.store.mvcc.KeyChangeLog.CompactedRevisionException;
 import io.balsa.raft.log.disk.MemoryDisk;
@@ -102,6 +103,14 @@ final class LoggedChanges {
                 }
             }
         }
+    }
+
+    /// Declares the changes of a revision lost.
+    void lose(long revision) {
+        var range =
+                new ValueAddress.Range(
+                        ValueAddress.startOf(revision), ValueAddress.startOf(revision + 1));
+        apply(new Command.DeclareLost(List.of(range)));
     }
 
     void compact(long revision) {

@@ -131,6 +131,27 @@ class WatchesOnDiskTest {
     }
 
     @Test
+    void aLostPreviousValueInALargeRevisionEndsOnlyTheWatchThatNeedsIt() {
+        for (var key = 0; key < 3_000; key++) {
+            changes.put("k" + key);
+        }
+        changes.lose(2_900);
+        var client = new RecordingClient();
+        var stream = hub.open(client, "owner", client, _ -> null);
+        for (var previous : List.of(true, false)) {
+            stream.create(
+                    new WatchOptions(KeyRange.ALL, 0, Filter.NOTHING, previous, false, false), 0);
+        }
+        settle();
+
+        changes.delete(KeyRange.ALL);
+        finishReads();
+
+        assertThat(client.configured).endsWith("0 compacted at 3003");
+        assertThat(client.shown(1)).hasSize(3_000);
+    }
+
+    @Test
     void aPreviousValueThatIsNotCachedIsReadByAnotherThread() {
         putAndEvict("a");
         var cold = watchWithPrevious("a");
