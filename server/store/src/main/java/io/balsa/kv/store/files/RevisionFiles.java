@@ -425,13 +425,13 @@ public final class RevisionFiles implements ValueSource, Closeable {
     public List<RevisionChanges> changes(
             long first, long last, int changesMax, int revisionChangesMax) {
         var gap = lost.firstFrom(first);
-        if (gap != null
-                && gap.start().revision()
-                        <= Math.min(last, Math.max(first, Checkpoint.FIRST_CHANGE))) {
+        var intact = gap == null ? last : Math.min(last, gap.start().revision() - 1);
+        var found =
+                read(new ChangeBatch(this, revisionChangesMax, intact, changesMax), first, intact);
+        if (gap != null && found.isEmpty() && intact < last) {
             throw ValueUnavailableException.lost(gap);
         }
-        var intact = gap == null ? last : Math.min(last, gap.start().revision() - 1);
-        return read(new ChangeBatch(this, revisionChangesMax, intact, changesMax), first, intact);
+        return found;
     }
 
     private List<RevisionChanges> read(ChangeBatch batch, long first, long last) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.store.LoggedStore;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
@@ -12,6 +14,7 @@ import io.balsa.kv.store.model.Operation.Put;
 import io.balsa.kv.store.model.Operation.Txn;
 import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
+import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.mvcc.KeyChangeLog.CompactedRevisionException;
 
 import org.junit.jupiter.api.Test;
@@ -39,6 +42,20 @@ class KeyChangeLogTest {
         assertThat(log.since(3, 100)).containsExactly(second);
         assertThat(log.since(4, 100)).isEmpty();
         assertThat(log.lastRevision()).isEqualTo(3);
+    }
+
+    /// A bump's own revision has no changes, and an empty result would mean that none follow.
+    @Test
+    void reportsALossThatFollowsABump() {
+        store.apply(CommandFormat.encode(new Command.RequireBump()));
+        store.apply(CommandFormat.encode(new Command.BumpRevision(100)));
+        store.put("a", "1");
+        store.put("a", "2");
+        var first = ValueAddress.startOf(101);
+        var lost = new ValueAddress.Range(first, first.next());
+        store.apply(CommandFormat.encode(new Command.DeclareLost(List.of(lost))));
+
+        assertThatThrownBy(() -> log.since(100, 1)).hasMessageEndingWith("revision is 102");
     }
 
     @Test
