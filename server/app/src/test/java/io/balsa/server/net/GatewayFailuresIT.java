@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.server.api.gateway.Gateway;
+import io.balsa.server.net.grpc.GrpcCalls;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpRoutes;
 import io.balsa.server.process.ProcessRuntime;
@@ -28,7 +29,9 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 class GatewayFailuresIT {
     @RegisterExtension final PortFixture fixture = new PortFixture();
@@ -46,7 +49,23 @@ class GatewayFailuresIT {
         assertThat(watch(new byte[2 << 20])).contains(" 503 ").contains("unread responses");
     }
 
+    @Test
+    void aStreamHasTheMemoryOfItsRequestFromItsStart() throws Exception {
+        var fits = new CopyOnWriteArrayList<Boolean>();
+
+        watch(() -> {
+            fits.add(GrpcCalls.MEMORY.get().stayOpen(2 << 20));
+            return new byte[] {-1};
+        });
+
+        assertThat(fits).containsExactly(false);
+    }
+
     private String watch(byte[] message) throws Exception {
+        return watch(() -> message);
+    }
+
+    private String watch(Supplier<byte[]> message) throws Exception {
         var routes = new HttpRoutes();
         var gateway = new Gateway(List.of(watchWithResponse(message)));
         routes.on(
@@ -59,7 +78,7 @@ class GatewayFailuresIT {
     }
 
     /// A service that sends these bytes as its first message, and never ends the call.
-    private static BindableService watchWithResponse(byte[] reply) {
+    private static BindableService watchWithResponse(Supplier<byte[]> reply) {
         var generated = WatchGrpc.getWatchMethod();
         var method = generated.toBuilder(generated.getRequestMarshaller(), new Bytes()).build();
         return () ->
@@ -67,7 +86,7 @@ class GatewayFailuresIT {
                         .addMethod(
                                 method,
                                 ServerCalls.asyncBidiStreamingCall(client -> {
-                                    client.onNext(reply);
+                                    client.onNext(reply.get());
                                     return new Ignored();
                                 }))
                         .build();

@@ -75,28 +75,34 @@ record GatewayMethod<Q, A>(
     private CompletableFuture<HttpResponse> start(
             HttpRequest http, List<Q> requests, CallerContext caller) {
         var method = definition.getMethodDescriptor();
-        if (!method.getType().serverSendsOneMessage()
-                && !http.connection().memory().stayOpen(http.body().remaining())) {
+        var isStream = !method.getType().serverSendsOneMessage();
+        var heldBytes = isStream ? http.body().remaining() : 0;
+        if (isStream && !http.connection().memory().stayOpen(heldBytes)) {
             return completedFuture(GatewayErrors.response(TOO_MANY_STREAMS));
         }
         InProcessCall.Client<A> client =
-                method.getType().serverSendsOneMessage()
-                        ? new SingleResponse<>(writer, caller, http.connection())
-                        : new ResponseStream<>(
-                                writer, JsonEncoding.LINES, caller, http.connection());
-        new InProcessCall<>(method, http.connection(), requests, client)
+                isStream
+                        ? new ResponseStream<>(
+                                writer, JsonEncoding.LINES, caller, http.connection())
+                        : new SingleResponse<>(writer, caller, http.connection());
+        new InProcessCall<>(method, http.connection(), requests, heldBytes, client)
                 .start(definition.getServerCallHandler(), metadata(http));
         return client.response().toCompletableFuture();
     }
 
     private CompletableFuture<HttpResponse> startWebSocket(HttpRequest http, CallerContext caller) {
-        if (!http.connection().memory().stayOpen(HttpResponse.StreamedBody.ARRIVING_BYTES_MAX)) {
+        var heldBytes = HttpResponse.StreamedBody.ARRIVING_BYTES_MAX;
+        if (!http.connection().memory().stayOpen(heldBytes)) {
             return completedFuture(GatewayErrors.response(TOO_MANY_STREAMS));
         }
         var client = new ResponseStream<>(writer, JsonEncoding.LINES, caller, http.connection());
         var call =
                 new InProcessCall<>(
-                        definition.getMethodDescriptor(), http.connection(), List.of(), client);
+                        definition.getMethodDescriptor(),
+                        http.connection(),
+                        List.of(),
+                        heldBytes,
+                        client);
         client.switchToWebSocket((message, next) -> {
             try {
                 call.add(requests(message), next);

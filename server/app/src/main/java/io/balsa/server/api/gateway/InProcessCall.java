@@ -4,6 +4,9 @@ import io.balsa.server.net.grpc.GrpcCalls;
 import io.balsa.server.net.http.HttpRequest.HttpConnection;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.large.MessageSink;
+import io.balsa.server.service.memory.Ledger.Account;
+import io.balsa.server.service.memory.MemoryBudget;
+import io.balsa.server.service.request.RequestMemory;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Grpc;
@@ -79,17 +82,39 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
     /// the event loop.
     private @Nullable Runnable onTaken;
 
+    /// The memory of an HTTP request that holds `heldBytes` besides what its service retains.
+    private record Memory(RequestMemory http, long heldBytes) implements RequestMemory {
+        @Override
+        public boolean stayOpen(long bytes) {
+            return http.stayOpen(heldBytes + bytes);
+        }
+
+        @Override
+        public long encodedBytes(long bytes) {
+            return http.encodedBytes(bytes);
+        }
+
+        @Override
+        public @Nullable MemoryBudget budget(Account account) {
+            return http.budget(account);
+        }
+    }
+
     /// @param requests everything that the client sends
+    /// @param heldBytes what they take for as long as the call is open
     InProcessCall(
             MethodDescriptor<Q, A> method,
             HttpConnection connection,
             List<Q> requests,
+            long heldBytes,
             Client<A> client) {
         this.method = method;
         this.connection = connection;
         this.requests = new ArrayDeque<>(requests);
         this.client = client;
-        this.memory = Context.current().withValue(GrpcCalls.MEMORY, connection.memory());
+        this.memory =
+                Context.current()
+                        .withValue(GrpcCalls.MEMORY, new Memory(connection.memory(), heldBytes));
     }
 
     /// Lets [#add] send the requests. Call it before [#start].
@@ -126,7 +151,7 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
                         connection.eventLoop().execute(InProcessCall.this::onCancel);
                     }
                 });
-        service = handler.startCall(this, headers);
+        memory.run(() -> service = handler.startCall(this, headers));
         onReady();
         deliver();
         var _ =
