@@ -184,7 +184,7 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
     private Request<AuthUserChangePasswordResponse> userChangePassword(
             AuthUserChangePasswordRequest request) throws StatusException {
         return withHash(
-                        request.getPassword(),
+                        request.getPassword().isEmpty() ? null : request.getPassword(),
                         request.getHashedPassword(),
                         hash -> new ChangePassword(request.getName(), hash))
                 .map(header ->

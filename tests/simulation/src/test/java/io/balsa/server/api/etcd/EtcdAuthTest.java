@@ -270,7 +270,20 @@ class EtcdAuthTest {
                 .isPositive();
     }
 
-    /// A password change invalidates existing tokens, and a wrong token is rejected.
+    /// A password change invalidates existing tokens, and a wrong token is rejected. As in etcd. A
+    /// request whose field is misspelt must not open the account.
+    @Test
+    void aChangeWithoutAPasswordLeavesTheUserWithoutOne() {
+        var server = members.alone();
+        addUsers(server);
+
+        var change = AuthUserChangePasswordRequest.newBuilder().setName("ann").build();
+        var _ = asRoot(server, auth(server)).userChangePassword(change);
+
+        assertThatThrownBy(() -> as(server, "ann", "", kv(server)))
+                .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: authentication failed");
+    }
+
     @Test
     void aPasswordChangeInvalidatesTokens() {
         var server = members.alone();
