@@ -3,7 +3,7 @@ package io.balsa.server.service.auth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.auth0.jwt.JWT;
@@ -20,6 +20,7 @@ import io.balsa.kv.store.auth.User;
 import io.balsa.server.service.admission.Pacer;
 import io.balsa.server.service.admission.Requester;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /// Tokens that are signed with the operator's keys and expire at a fixed time, like etcd's `jwt`
 /// tokens. They have etcd's claims, so etcd and any other holder of the keys can verify and issue
@@ -100,11 +102,11 @@ final class JwtTokens implements UserTokens {
         }
     }
 
-    JwtTokens(JwtKeys keys, Duration ttl, InstantSource clock) {
+    JwtTokens(JwtKeys keys, Duration ttl, ServiceRuntime runtime) {
         this.keys = keys;
         this.ttl = ttl;
-        this.clock = clock;
-        this.forgeries = new ForgeryBudget(clock);
+        this.clock = runtime.wallClock();
+        this.forgeries = new ForgeryBudget(runtime.scheduler()::nanoTime);
     }
 
     @Override
@@ -216,7 +218,7 @@ final class JwtTokens implements UserTokens {
 
         private static final long COST_NANOS = SECONDS.toNanos(1) / PER_NETWORK_MAX;
 
-        private final InstantSource clock;
+        private final LongSupplier nanoTime;
 
         private final Pacer networks = new Pacer(PER_NETWORK_MAX * COST_NANOS);
 
@@ -224,8 +226,8 @@ final class JwtTokens implements UserTokens {
         private final Set<String> forged = new HashSet<>();
         private long second;
 
-        ForgeryBudget(InstantSource clock) {
-            this.clock = clock;
+        ForgeryBudget(LongSupplier nanoTime) {
+            this.nanoTime = nanoTime;
         }
 
         /// Whether to verify the token. One that has just failed is not verified again, so a single
@@ -233,7 +235,7 @@ final class JwtTokens implements UserTokens {
         ///
         /// @throws RequestFailure if the budget is exhausted; the token may well be valid
         synchronized boolean permits(Object network, String token) throws RequestFailure {
-            var now = clock.millis() / 1_000;
+            var now = NANOSECONDS.toSeconds(nanoTime.getAsLong());
             if (now != second) {
                 second = now;
                 forged.clear();
@@ -241,8 +243,7 @@ final class JwtTokens implements UserTokens {
             if (forged.contains(token)) {
                 return false;
             }
-            if (networks.pauseNanos(network, MILLISECONDS.toNanos(clock.millis())) + COST_NANOS
-                    > 0) {
+            if (networks.pauseNanos(network, nanoTime.getAsLong()) + COST_NANOS > 0) {
                 throw RequestFailure.rejected(
                         Reason.OVERLOADED, "too many invalid tokens from this network");
             }
@@ -251,7 +252,7 @@ final class JwtTokens implements UserTokens {
 
         /// The token's signature was invalid.
         synchronized void charge(Object network, String token) {
-            networks.charge(network, COST_NANOS, MILLISECONDS.toNanos(clock.millis()));
+            networks.charge(network, COST_NANOS, nanoTime.getAsLong());
             forged.add(token);
         }
     }

@@ -18,7 +18,7 @@ public sealed interface UserTokens permits SimpleTokens, JwtTokens {
     /// Creates the kind that `settings` ask for, and starts its background work.
     static UserTokens start(TokenSettings settings, ReplicatedStore store, ServiceRuntime runtime) {
         if (settings.keys() != null) {
-            return new JwtTokens(settings.keys(), settings.ttl(), runtime.wallClock());
+            return new JwtTokens(settings.keys(), settings.ttl(), runtime);
         }
         var tokens = new SimpleTokens(settings.ttl(), runtime.wallClock(), runtime.random());
         TokenExtensionTask.start(tokens, store, runtime.scheduler());

@@ -28,7 +28,7 @@ import java.nio.file.Path;
 import java.security.Key;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
@@ -161,7 +161,9 @@ class JwtTokensTest {
         var known = root.logIn(server);
         var unseen = issue(4, signer(keys));
 
+        server.host().offsetWallClock(Duration.ofMinutes(1).toNanos());
         sendForgeries(server, signer(generate(JwtKeys.Method.ES256)));
+        server.host().offsetWallClock(0); // A step of the clock does not prolong it.
 
         assertThatThrownBy(() -> root.isAccepted(server, unseen))
                 .hasMessageContaining("too many requests");
@@ -182,7 +184,7 @@ class JwtTokensTest {
 
     @Test
     void forgeriesCostOtherNetworksNothing() throws Exception {
-        var budget = new ForgeryBudget(() -> Instant.EPOCH);
+        var budget = new ForgeryBudget(() -> 0);
 
         for (var network = 0; network < 1_000; network++) {
             assertThat(budget.permits(network, "forged " + network)).isTrue();
