@@ -202,6 +202,9 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             if (message instanceof io.netty.handler.codec.http.HttpRequest head) {
                 partialHeadMemory.release();
                 request = new HttpExchange(head, client);
+                if (HttpUtil.isContentLengthSet(head) || HttpUtil.isTransferEncodingChunked(head)) {
+                    awaitRequest(context); // The time that it was idle does not count for a body.
+                }
                 if (client.throttle().countRequest() || !request.isTrusted()) {
                     client.throttle().penalize(PENALTIES_PER_REQUEST);
                 }

@@ -12,12 +12,15 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.net.limit.ClientPortLimits.Timeouts;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,6 +31,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -65,6 +69,24 @@ class SlowClientsIT {
                     .startsWith("HTTP/1.1 408 ")
                     .contains("did not arrive completely within the request timeout");
         }
+    }
+
+    @Test
+    void theTimeThatAConnectionWasIdleDoesNotCountForABody() {
+        var limits = ClientPortLimits.defaults();
+        var shared = ClientConnection.Port.of(PortFixture.BY_TOKEN, limits, fixture.ledger);
+        var channel = PortFixture.embedded(echo(), limits, shared);
+        var head = "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 1\r\n\r\n";
+
+        for (var part : List.of(GET_REQUEST, head)) {
+            channel.writeInbound(Unpooled.copiedBuffer(part, ISO_8859_1));
+            channel.advanceTimeBy(59, SECONDS);
+            channel.runPendingTasks();
+        }
+
+        assertThat(channel.outboundMessages())
+                .noneMatch(sent -> ((ByteBuf) sent).toString(ISO_8859_1).contains(" 408 "));
+        channel.finishAndReleaseAll();
     }
 
     @Test
