@@ -192,6 +192,8 @@ public final class CallCounts {
         }
     }
 
+    /// Like the calls of the client port, it ignores whatever follows its end, which another thread
+    /// may bring about at any time.
     private static final class CountedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         private final long beganNanos = System.nanoTime();
         private final Method method;
@@ -204,20 +206,29 @@ public final class CallCounts {
 
         @Override
         public void sendMessage(A message) {
-            method.onResponses(1);
-            super.sendMessage(message);
+            try {
+                method.onResponses(1);
+                super.sendMessage(message);
+            } catch (IllegalStateException closed) {
+                if (!hasEnded.get()) {
+                    throw closed;
+                }
+            }
         }
 
         @Override
         public void close(Status status, Metadata trailers) {
-            end(status);
-            super.close(status, trailers);
+            if (end(status)) {
+                super.close(status, trailers);
+            }
         }
 
-        void end(Status status) {
-            if (hasEnded.compareAndSet(false, true)) {
+        boolean end(Status status) {
+            var isFirst = hasEnded.compareAndSet(false, true);
+            if (isFirst) {
                 method.onEnd(status, System.nanoTime() - beganNanos);
             }
+            return isFirst;
         }
     }
 
