@@ -6,8 +6,10 @@ import io.balsa.cli.terminal.CommandLineFailure;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -32,6 +34,11 @@ public record CommandUnderLease(
     /// The shell's exit code for "command not found".
     private static final int NO_COMMAND = 127;
 
+    /// The exit code of a process that a signal has killed is higher.
+    private static final int KILLED = 128;
+
+    private static final long LOOK_MILLIS = 500;
+
     /// Runs a command, and returns its exit code.
     ///
     /// @param variables environment variables to add to those of this process
@@ -39,18 +46,34 @@ public record CommandUnderLease(
     public int run(List<String> command, Map<String, String> variables)
             throws InterruptedException {
         var process = start(command, variables);
-        var _ =
-                CompletableFuture.anyOf(process.onExit(), signal, end.exceptionally(_ -> null))
-                        .join();
-        if (!process.isAlive()) {
+        var all =
+                familyAt(
+                        CompletableFuture.anyOf(
+                                process.onExit(), signal, end.exceptionally(_ -> null)),
+                        process);
+        if (!process.isAlive() && process.exitValue() <= KILLED && !signal.isDone()) {
+            return process.exitValue();
+        }
+        if (signal.isDone() || !process.isAlive()) {
+            stop(all, STOP_MAX, end); // The lease can still be lost meanwhile.
             return process.waitFor();
         }
-        if (signal.isDone()) {
-            stop(process, STOP_MAX, end); // The lease can still be lost meanwhile.
-            return process.waitFor();
-        }
-        stop(process, ttl.dividedBy(STOP_SHARE), new CompletableFuture<>());
+        stop(all, ttl.dividedBy(STOP_SHARE), new CompletableFuture<>());
         throw lost();
+    }
+
+    /// Waits for `event`, and returns the process and then its descendants. It looks for them
+    /// meanwhile, because those of a process that has died cannot be found.
+    private static Set<ProcessHandle> familyAt(CompletableFuture<Object> event, Process process) {
+        var all = new LinkedHashSet<>(List.of(process.toHandle()));
+        do {
+            var pause =
+                    new CompletableFuture<>().completeOnTimeout(true, LOOK_MILLIS, MILLISECONDS);
+            var _ = CompletableFuture.anyOf(event, pause).join();
+            all.removeIf(each -> !each.isAlive());
+            process.descendants().forEach(all::add);
+        } while (!event.isDone());
+        return all;
     }
 
     /// The failure when the lease is lost.
@@ -75,9 +98,8 @@ public record CommandUnderLease(
     /// Terminates a command and its descendants: with SIGTERM first, and with SIGKILL after the
     /// timeout or when the lock is lost. A script is signalled before its children, so that it
     /// starts no new ones.
-    private static void stop(Process process, Duration most, CompletableFuture<?> loss)
+    private static void stop(Set<ProcessHandle> all, Duration most, CompletableFuture<?> loss)
             throws InterruptedException {
-        var all = Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
         all.forEach(ProcessHandle::destroy);
         var exits = all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new);
         try {

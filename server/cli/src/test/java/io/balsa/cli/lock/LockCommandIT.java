@@ -64,6 +64,17 @@ class LockCommandIT {
         assertThat(first.waitFor()).isEqualTo(7);
     }
 
+    /// Ctrl-C also reaches the shell, which dies and leaves its background jobs behind.
+    @Test
+    void theChildrenOfACommandThatASignalKillsEndBeforeOthersGetTheLock() throws Exception {
+        var members = TestCluster.endpoint(cluster.alone());
+        var job = "trap 'echo ending; exit' TERM; sleep 3; kill -KILL $$; sleep 60 & wait";
+        var first = start(members, "lock", "a", "--", "sh", "-c", "(%s) & wait".formatted(job));
+
+        await(first.inputReader(UTF_8), "ending");
+        assertThat(first.waitFor()).isEqualTo(128 + 9);
+    }
+
     @Test
     void theCommandEndsWhenTheLockIsLost() throws Exception {
         var members = TestCluster.endpoint(cluster.alone());
