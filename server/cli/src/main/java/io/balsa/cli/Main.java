@@ -133,6 +133,7 @@ public final class Main {
         sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Commands::list);
         main.getCommandSpec().usageMessage().sectionMap(sections);
         return main.setCaseInsensitiveEnumValuesAllowed(true)
+                .setExpandAtFiles(false)
                 .setExecutionStrategy(Main::run)
                 .setParameterExceptionHandler(
                         (failure, arguments) -> explainUsage(failure, List.of(arguments)))

@@ -42,6 +42,14 @@ class BinaryValuesIT {
     }
 
     @Test
+    void anArgumentNamesNoFileOfArguments() throws Exception {
+        assertThat(balsa(new byte[0], "put", "any", "@/etc/passwd").exitCode()).isZero();
+
+        assertThat(balsa(new byte[0], "get", "any", "--raw").out().toStringUtf8())
+                .isEqualTo("@/etc/passwd");
+    }
+
+    @Test
     void anArgumentThatWouldBeGarbledIsRejected() throws Exception {
         var rejected = balsa(new byte[0], "put", "$(printf '\\320\\272')", "value");
 
