@@ -67,6 +67,9 @@ public final class Main {
 
     private static final List<String> SERVING = List.of("serve", "etcd", "demo");
 
+    private static final String NO_OUTPUT =
+            "cannot write to standard output: the command has run, but its output is incomplete";
+
     private Main() {}
 
     public static void main(String[] arguments) {
@@ -99,7 +102,10 @@ public final class Main {
             var libraries = Thread.ofPlatform().daemon().start(() -> prepareLibraries(given));
             var line = commandLine(given);
             libraries.join();
-            return execute(line, given);
+            var exitCode = execute(line, given);
+            return exitCode == ExitCode.OK && System.out.checkError()
+                    ? report(CommandLineFailure.failed(NO_OUTPUT), line, given)
+                    : exitCode;
         } catch (Error | InterruptedException failure) {
             failure.printStackTrace();
             return ExitCode.FAILED;

@@ -61,7 +61,7 @@ public final class ExportCommand implements Runnable {
             PrintableBytes.put(line, "key", keyValue.key());
             PrintableBytes.put(line, "value", keyValue.value());
             options.output().printLine(line, line.toString());
-            if (options.output().isClosed() || System.out.checkError()) {
+            if (options.output().isClosed()) {
                 throw CommandLineFailure.failed(
                         "cannot write to standard output: the export is incomplete");
             }

@@ -50,9 +50,9 @@ public final class OutputOption {
         }
     }
 
-    /// Whether the reader of standard output has gone.
+    /// Whether standard output has failed, such as because its reader has gone.
     public boolean isClosed() {
-        return command.commandLine().getOut().checkError();
+        return command.commandLine().getOut().checkError() || System.out.checkError();
     }
 
     /// For progress and warnings.

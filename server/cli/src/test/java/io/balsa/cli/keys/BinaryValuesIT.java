@@ -50,6 +50,17 @@ class BinaryValuesIT {
     }
 
     @Test
+    void failsIfItsOutputCannotBeWritten() throws Exception {
+        assertThat(balsa(new byte[1], "put", "any", "-").exitCode()).isZero();
+
+        for (var command : List.of("get any --raw", "get any", "watch any --revision 1")) {
+            var ended = balsa(new byte[0], command, ">/dev/full");
+            assertThat(ended.exitCode()).isOne();
+            assertThat(ended.out().toStringUtf8()).contains("cannot write to standard output");
+        }
+    }
+
+    @Test
     void anArgumentThatWouldBeGarbledIsRejected() throws Exception {
         var rejected = balsa(new byte[0], "put", "$(printf '\\320\\272')", "value");
 
