@@ -3,11 +3,13 @@ package io.balsa.cli;
 import io.balsa.cli.help.VersionCommand;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
+import io.balsa.cli.member.FailureAdvice;
 import io.balsa.cli.member.GlobalOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Logging;
 import io.balsa.cli.terminal.OutputOption.OutputFormat;
+import io.balsa.client.CallFailure;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -182,6 +184,9 @@ public final class Main {
     private static int explain(Exception failure, CommandLine command, List<String> arguments) {
         if (failure instanceof CommandLineFailure expected) {
             return report(expected, command, arguments);
+        }
+        if (failure instanceof CallFailure call) {
+            return report(FailureAdvice.explain(call), command, arguments);
         }
         if (!OutputFormat.isJsonRequested(arguments)) {
             failure.printStackTrace(command.getErr());

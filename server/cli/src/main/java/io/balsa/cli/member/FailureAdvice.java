@@ -19,7 +19,7 @@ public final class FailureAdvice {
 
     private FailureAdvice() {}
 
-    static CommandLineFailure explain(CallFailure failure) {
+    public static CommandLineFailure explain(CallFailure failure) {
         return explain(failure, "", hint(failure));
     }
 
