@@ -34,7 +34,7 @@ public final class RoleCommand {
                 description = "A key, or the start and the exclusive end of a range.")
         private String[] keys = {};
 
-        @Option(names = "--prefix", description = "All keys with the prefix KEY.")
+        @Option(names = "--prefix", description = "All keys with the prefix KEY, which may be ''.")
         private boolean isPrefix;
 
         @Option(names = "--from-key", description = "KEY and all keys after it.")
@@ -47,9 +47,6 @@ public final class RoleCommand {
                             "--from-key takes one KEY and cannot be combined with --prefix");
                 }
                 return KeyRange.from(Bytes.of(keys[0]));
-            }
-            if (keys.length == 0 && isPrefix) {
-                return KeyRange.ALL;
             }
             if (keys.length == 0 || (isPrefix && keys.length > 1)) {
                 throw CommandLineFailure.usage(

@@ -51,6 +51,9 @@ public final class UserCommand {
         if (colon == 0 || typed.isEmpty()) {
             throw CommandLineFailure.usage("the user needs a name, such as ann:PASSWORD");
         }
+        if (colon == typed.length() - 1) {
+            throw CommandLineFailure.usage("the password is empty: write it after the colon");
+        }
         return colon < 0
                 ? new Login(typed, PasswordPrompt.read("New password for " + typed))
                 : new Login(typed.substring(0, colon), typed.substring(colon + 1));

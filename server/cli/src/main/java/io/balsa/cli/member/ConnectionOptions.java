@@ -54,7 +54,6 @@ public final class ConnectionOptions {
     public static final class ConnectionFlags {
         @Option(
                 names = {"-e", "--endpoints"},
-                split = ",",
                 paramLabel = "HOST:PORT",
                 description =
                         "Client addresses or URLs of the members, preferably all (default: those"

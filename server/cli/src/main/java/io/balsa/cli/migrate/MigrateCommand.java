@@ -4,6 +4,7 @@ import io.balsa.cli.member.ConnectionOptions;
 import io.balsa.cli.member.ConnectionSettings;
 import io.balsa.cli.member.ConnectionSource;
 import io.balsa.cli.member.ConnectionSource.ConnectionSetting;
+import io.balsa.cli.terminal.Arguments;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
@@ -127,7 +128,7 @@ public final class MigrateCommand implements Callable<Integer> {
             new Migration(
                             etcd,
                             balsa,
-                            pause,
+                            Arguments.positive("--max-pause", pause),
                             line ->
                                     output.printLine(
                                             OutputJson.object().put("message", line), line))

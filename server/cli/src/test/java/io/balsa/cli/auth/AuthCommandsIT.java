@@ -68,6 +68,9 @@ class AuthCommandsIT {
         does("txn", "--put", "a", "3", "--user", "ann:word");
         does("txn", "--update", "a", "4", "--user", "ann:word");
         assertThat(run("get", "a", "--user", "ann:word").err()).contains("permission denied");
+        assertThat(run("elect", "a", "--user", "ann:word").err())
+                .contains("permission denied")
+                .doesNotContain("internal error");
         does("del", "a", "--user", "ann:word");
     }
 
@@ -90,6 +93,19 @@ class AuthCommandsIT {
             var outcome = run("user", "add", nameless);
             assertThat(outcome.exitCode()).isEqualTo(ExitCode.USAGE);
             assertThat(outcome.err()).contains("needs a name");
+        }
+    }
+
+    /// An unset variable must not open an account, or grant all keys.
+    @Test
+    void anEmptyPasswordOrAMissingPrefixIsRejected() throws Exception {
+        endpoints = "127.0.0.1:1";
+        for (var line :
+                List.of(
+                        "user add ann:",
+                        "user passwd ann:",
+                        "role grant-permission some --prefix")) {
+            assertThat(run(line.split(" ", -1)).exitCode()).as(line).isEqualTo(ExitCode.USAGE);
         }
     }
 

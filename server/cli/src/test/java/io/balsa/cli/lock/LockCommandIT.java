@@ -64,11 +64,22 @@ class LockCommandIT {
         assertThat(first.waitFor()).isEqualTo(7);
     }
 
+    /// With a variable that is unset, it would hold the lock and run nothing.
+    @Test
+    void exactlyTheCommandFollowsTheDashes() throws Exception {
+        assertThat(run("127.0.0.1:1", "elect", "a", "--", "true").exitCode()).isEqualTo(2);
+        assertThat(run("127.0.0.1:1", "lock", "a", "--").exitCode()).isEqualTo(2);
+        var members = TestCluster.endpoint(cluster.alone());
+        assertThat(run(members, "lock", "--", "-a", "true", "--").exitCode()).isZero();
+    }
+
     /// Ctrl-C also reaches the shell, which dies and leaves its background jobs behind.
     @Test
     void theChildrenOfACommandThatASignalKillsEndBeforeOthersGetTheLock() throws Exception {
         var members = TestCluster.endpoint(cluster.alone());
-        var job = "trap 'echo ending; exit' TERM; sleep 3; kill -KILL $$; sleep 60 & wait";
+        var job =
+                "trap 'echo ending; exit' TERM; sleep 3; kill -KILL $$;"
+                        + " for i in $(seq 600); do sleep 0.1; done";
         var first = start(members, "lock", "a", "--", "sh", "-c", "(%s) & wait".formatted(job));
 
         await(first.inputReader(UTF_8), "ending");

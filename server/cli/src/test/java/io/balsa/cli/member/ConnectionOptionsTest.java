@@ -139,6 +139,7 @@ class ConnectionOptionsTest {
         expect("nowhere.pem does not exist", "--cacert=" + directory.resolve("nowhere.pem"));
         expect("cannot read a token from", "--admin-token-file=" + directory.resolve("nowhere"));
         expect("--password-file: cannot read", "--user=ann", "--password-file=/nowhere");
+        expect("'' is not an endpoint", "--endpoints=,");
         expect("mixes http:// and https://", "--endpoints=http://a:1,https://b:1");
         expect("has no context 'staging'", "--context=staging");
         expect("context misspelt: endpoint is not one of endpoints,", "--context=misspelt");
