@@ -11,6 +11,7 @@ import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 import io.balsa.server.startup.directory.LogLocation.Subdirectories;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,14 +24,22 @@ public final class StoppedMembers {
     /// The data directory in `path`, which may have etcd's layout.
     public static Path root(Path path) {
         var inEtcdLayout = path.resolve(Subdirectories.IN_ETCD_LAYOUT);
-        return !DataDirectory.exists(path) && hasData(inEtcdLayout) ? inEtcdLayout : path;
+        return !hasFormat(path) && hasData(inEtcdLayout) ? inEtcdLayout : path;
     }
 
     /// Whether it is a data directory, even one that has lost its FORMAT file.
     static boolean hasData(Path root) {
-        return DataDirectory.exists(root)
+        return hasFormat(root)
                 || Files.isDirectory(root.resolve(Subdirectories.SNAPSHOTS))
                 || Files.isDirectory(root.resolve(Subdirectories.REVISIONS));
+    }
+
+    private static boolean hasFormat(Path root) {
+        try {
+            return DataDirectory.exists(root);
+        } catch (UncheckedIOException _) {
+            return false; // As if it were missing.
+        }
     }
 
     /// Opens them for [Salvage#read].
@@ -75,9 +84,8 @@ public final class StoppedMembers {
     /// Returns 0, and says so, if the directory no longer tells.
     private static long clusterOf(Path root, List<String> missing) throws IOException {
         try {
-            var owner = DataDirectory.ownerOf(root);
-            if (owner.isPresent()) {
-                return owner.get().cluster();
+            if (hasFormat(root)) {
+                return DataDirectory.ownerOf(root).orElseThrow().cluster();
             }
         } catch (CorruptLogException _) {
             // As if it were missing.

@@ -388,6 +388,16 @@ class DataCommandIT {
         assertThat(salvage(directory.toString())).contains("not a data directory");
     }
 
+    /// A link to itself fails like an inode that cannot be read.
+    @Test
+    void salvagesADirectoryWhoseFormatFileCannotBeLookedUp() throws IOException {
+        var format = Path.of(data, "FORMAT");
+        Files.delete(format);
+        Files.createSymbolicLink(format, format);
+
+        assertThat(salvage(data)).contains("missing: the cluster ID of " + data);
+    }
+
     @Test
     void salvagesNoDirectoriesOfDifferentClusters() throws IOException {
         var unknown = data;
