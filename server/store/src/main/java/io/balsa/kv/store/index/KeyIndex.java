@@ -111,6 +111,7 @@ public final class KeyIndex extends SortedRunList {
             var index = indexOfRun(key);
             var slot = runs.get(index).slot(key);
             remove(index, slot, slot + 1);
+            join(index + 1);
             join(index);
         }
     }

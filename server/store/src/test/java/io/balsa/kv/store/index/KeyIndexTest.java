@@ -45,6 +45,21 @@ class KeyIndexTest {
         agree(5_000);
     }
 
+    /// The quota charges a key for its share of a run that is well filled.
+    @Test
+    void theFewKeysThatDescendingDeletionsLeaveShareARun() {
+        for (var i = 0; i < 5_000; i++) {
+            put(i);
+        }
+        for (var i = 5_000; i > 0; i--) {
+            if (i % 500 != 0) {
+                remove(i);
+            }
+        }
+        assertThat(store.runs).hasSize(1);
+        agree(5_000);
+    }
+
     @Test
     void growsAndShrinksAtRandom() {
         var random = new SplittableRandom(3);
