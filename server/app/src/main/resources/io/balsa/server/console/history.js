@@ -31,9 +31,9 @@ function Compared({chosen}) {
         <//>`;
 }
 
-/** A unique id for a change. */
-function nameOf({revision, key}) {
-    return `${revision} ${key}`;
+/** A unique id for a change. One revision may delete a key and put it. */
+function nameOf({revision, key, value}) {
+    return `${revision}${value === null ? '-' : ' '}${key}`;
 }
 
 /** Parses the ids in a link, which may have been truncated. */

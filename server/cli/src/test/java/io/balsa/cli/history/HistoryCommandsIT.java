@@ -71,6 +71,15 @@ class HistoryCommandsIT {
     }
 
     @Test
+    void showsADeletionThatAPutOfTheSameRevisionFollows() {
+        does("put a one");
+        var all = Operation.delete(KeyRange.from(Bytes.of("a")));
+        var _ = client.keys().commit(Transaction.when().then(all, Operation.put("a", "two")));
+
+        assertThat(history("a")).containsExactly("3 put a two", "3 delete a", "2 put a one");
+    }
+
+    @Test
     void findsOldChangesOfAQuietPrefix() {
         does("put quiet/1 x");
         IntStream.range(0, 40).forEach(i -> client.keys().put("busy", "" + i));

@@ -211,7 +211,7 @@ public final class MvccStore implements LeaseCommands.Keys {
                         key,
                         compactedRevision,
                         (keyValue, end) -> {
-                            if (found.isEmpty() || found.getLast().modRevision() != end) {
+                            if (found.isEmpty() || found.getLast().version() == 1) {
                                 found.add(KeyValue.deleted(key, end));
                             }
                             found.add(keyValue);
