@@ -32,7 +32,8 @@ public final class ClusterClock {
     private @Nullable Certain last;
     private long certainNanos;
 
-    /// When the time last jumped, or this clock was created, and what it was before.
+    /// When the time last jumped, or this clock was created, and what it was without any jump that
+    /// no other member has confirmed.
     private long steadyNanos;
 
     private long beforeJumpMillis;
@@ -82,8 +83,10 @@ public final class ClusterClock {
         }
         long millis = agreed.or(() -> steady).orElse(clocks.getFirst());
         if (last != null && !agree(millis, expected)) {
+            var continued = beforeJumpMillis + NANOSECONDS.toMillis(nanos - steadyNanos);
+            var isConfirmed = last.isAgreed || beforeJumpMillis == 0;
+            beforeJumpMillis = isConfirmed ? expected : Math.min(expected, continued);
             steadyNanos = nanos;
-            beforeJumpMillis = expected;
         }
         last = new Certain(millis, agreed.isPresent());
         certainNanos = nanos;
