@@ -99,7 +99,7 @@ public final class AsyncLeases {
                                             granted.id(), granted.ttl(), this, time, listener);
                             if (runtime().nanoTime() - start < granted.ttl().toNanos() / 3) {
                                 // The lease cannot be older than the request.
-                                lease.renewed(start, granted.ttl());
+                                lease.renewed(start);
                             }
                             return keepAlive(lease, true);
                         });
@@ -109,8 +109,15 @@ public final class AsyncLeases {
     /// Keeps an existing lease alive, like [#keepAlive(Duration, Consumer)]. Closing the client
     /// does not revoke it.
     public CompletableFuture<KeptLease> keepAlive(long id, Consumer<LeaseState> listener) {
-        return ResourceFuture.of(
-                keepAlive(new KeptLease(id, null, this, time, listener), false), KeptLease::stop);
+        var kept =
+                status(id, false)
+                        .thenApply(status ->
+                                status.orElseThrow(() -> LeaseRenewals.ended(id, "the cluster")))
+                        .thenCompose(status ->
+                                keepAlive(
+                                        new KeptLease(id, status.ttl(), this, time, listener),
+                                        false));
+        return ResourceFuture.of(kept, KeptLease::stop);
     }
 
     ClientRuntime runtime() {

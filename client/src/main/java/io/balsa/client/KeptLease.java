@@ -1,7 +1,6 @@
 package io.balsa.client;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.Objects.requireNonNullElse;
 
 import io.balsa.client.call.BlockingCalls;
 import io.balsa.client.call.Listeners;
@@ -26,7 +25,7 @@ import java.util.function.Consumer;
 /// it does not while the machine is suspended.
 public final class KeptLease implements Listenable<LeaseState>, AutoCloseable {
     private final long id;
-    private final @Nullable Duration grantedTtl;
+    private final Duration grantedTtl;
     private final AsyncLeases leases;
     private final ClientRuntime runtime;
     private final Listeners<LeaseState> listeners;
@@ -63,20 +62,18 @@ public final class KeptLease implements Listenable<LeaseState>, AutoCloseable {
                     : new Period(renewedAt, ttlNanos, hasBegun, true);
         }
 
-        /// Responses from two members may be reordered. etcd's service reports whole seconds, so
-        /// the TTL stays the one that was granted.
+        /// Responses from two members may be reordered.
         Period renewed(long sentAt, Duration ttl) {
             return isOver || (hasBegun && sentAt - renewedAt <= 0)
                     ? this
-                    : new Period(sentAt, hasBegun ? ttlNanos : ttl.toNanos(), true, false);
+                    : new Period(sentAt, ttl.toNanos(), true, false);
         }
     }
 
-    /// @param grantedTtl null if only the first renewal tells it
     /// @param timeout the timeout of the first renewal
     KeptLease(
             long id,
-            @Nullable Duration grantedTtl,
+            Duration grantedTtl,
             AsyncLeases leases,
             Duration timeout,
             Consumer<LeaseState> listener) {
@@ -98,7 +95,7 @@ public final class KeptLease implements Listenable<LeaseState>, AutoCloseable {
 
     /// The granted time to live.
     public Duration ttl() {
-        return Duration.ofNanos(ttlNanos());
+        return grantedTtl;
     }
 
     /// The current state, by the local clock.
@@ -205,13 +202,11 @@ public final class KeptLease implements Listenable<LeaseState>, AutoCloseable {
     /// Records a successful renewal. Does nothing if the lease is already lost.
     ///
     /// @param sentAt when the renewal was sent, by the client's clock
-    void renewed(long sentAt, Duration ttl) {
+    void renewed(long sentAt) {
         if (state() == LeaseState.LOST) {
             return;
         }
-        var before =
-                period.getAndUpdate(
-                        last -> last.renewed(sentAt, requireNonNullElse(grantedTtl, ttl)));
+        var before = period.getAndUpdate(last -> last.renewed(sentAt, grantedTtl));
         if (!before.hasBegun && !before.isOver) {
             runtime.start(() -> begin.complete(this));
         }

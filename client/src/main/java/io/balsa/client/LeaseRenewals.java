@@ -294,7 +294,7 @@ final class LeaseRenewals {
                 lastFailure);
     }
 
-    private static CallFailure ended(long id, String who) {
+    static CallFailure ended(long id, String who) {
         return new CallFailure(
                 FailureReason.NOT_FOUND,
                 "%s: lease %016x has expired or was revoked".formatted(who, id),
@@ -370,8 +370,8 @@ final class LeaseRenewals {
                 }
                 for (var lease : renewal.leases()) {
                     if (response.getTTL() > 0) {
-                        lease.renewed(renewal.sentAt(), Duration.ofSeconds(response.getTTL()));
-                        checkAfter(lease.nanosUntilRenewal()); // Its TTL may have been unknown.
+                        lease.renewed(renewal.sentAt());
+                        checkAfter(lease.nanosUntilRenewal()); // It may have been the first.
                     } else {
                         lose(lease, ended(response.getID(), "" + endpoint));
                     }

@@ -71,15 +71,15 @@ class ClientLeaseTest {
         assertThat(hasKey(client)).isFalse();
     }
 
-    /// Only the first response tells it how soon the second renewal is due.
     @Test
     void keepsAShortLeaseOfAnotherClientAlive() {
         var client = client(List.of(members.alone()));
-        var id = members.await(client.asyncLeases().grant(Duration.ofSeconds(1))).id();
+        var granted = members.await(client.asyncLeases().grant(Duration.ofMillis(1_500)));
 
-        members.await(client.asyncLeases().keepAlive(id, states::add));
+        var lease = members.await(client.asyncLeases().keepAlive(granted.id(), states::add));
         members.advance(TTL);
 
+        assertThat(lease.ttl()).isEqualTo(Duration.ofMillis(1_500));
         assertThat(states).isEmpty();
     }
 

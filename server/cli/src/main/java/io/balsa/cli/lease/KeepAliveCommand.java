@@ -10,7 +10,6 @@ import io.balsa.cli.terminal.LeaseIdConverter;
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.client.KeptLease;
 import io.balsa.client.LeaseState;
-import io.balsa.client.LeaseStatus;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,10 +57,7 @@ final class KeepAliveCommand implements Callable<Integer> {
         }
         var client = options.client();
         var lease = client.leases("renewing", leases -> leases.keepAlive(id, this::show));
-        var ttl =
-                client.leases("reading", leases -> leases.status(id, false))
-                        .map(LeaseStatus::ttl)
-                        .orElseGet(lease::ttl);
+        var ttl = lease.ttl();
         options.output()
                 .printLine(
                         json(LeaseState.HELD).put("ttl_ms", ttl.toMillis()),
