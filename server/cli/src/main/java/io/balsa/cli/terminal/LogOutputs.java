@@ -14,6 +14,7 @@ import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.Settings;
 import io.balsa.server.telemetry.logging.NonBlockingAppender;
 
+import java.io.IOException;
 import java.util.Set;
 
 /// Sends a member's log to other places than stderr. Each output has its own queue, so one that
@@ -73,7 +74,7 @@ final class LogOutputs {
             appender.setFile(path);
             return appender;
         }
-        var appender = new RollingFileAppender<ILoggingEvent>();
+        var appender = new Reopening();
         appender.setFile(path);
         var policy = new SizeAndTimeBasedRollingPolicy<ILoggingEvent>();
         policy.setContext(root.getLoggerContext());
@@ -85,5 +86,20 @@ final class LogOutputs {
         policy.start();
         appender.setRollingPolicy(policy);
         return appender;
+    }
+
+    /// After a rotation that cannot open the file, Logback would log nothing until the next day.
+    private static final class Reopening extends RollingFileAppender<ILoggingEvent> {
+        @Override
+        protected void subAppend(ILoggingEvent event) {
+            try {
+                if (getOutputStream() == null) {
+                    openFile(getFile());
+                }
+                super.subAppend(event);
+            } catch (IOException _) {
+                // The next event tries again.
+            }
+        }
     }
 }

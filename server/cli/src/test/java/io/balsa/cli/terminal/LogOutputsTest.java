@@ -3,10 +3,12 @@ package io.balsa.cli.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.OutputStreamAppender;
 
@@ -87,9 +89,26 @@ class LogOutputsTest {
         assertThat(stderr).hasToString("new;");
     }
 
+    /// As when the process has no descriptor left.
+    @Test
+    void goesOnAfterARotationThatCouldNotOpenTheFile() throws Exception {
+        var logs = Files.createDirectory(directory.resolve("logs"));
+        var file = Files.writeString(logs.resolve("balsa.log"), "full;");
+        redirect("" + file, 5);
+        var appender =
+                ((NonBlockingAppender) root.iteratorForAppenders().next()).getAppender("" + file);
+        Files.move(logs, directory.resolve("moved"));
+        Files.createFile(logs);
+        appender.doAppend(new LoggingEvent("", root, Level.INFO, "a", null, null));
+
+        Files.delete(logs);
+        appender.doAppend(new LoggingEvent("", root, Level.INFO, "b", null, null));
+
+        assertThat(file).hasContent("b;");
+    }
+
     @Test
     void rejectsAFileThatCannotBeOpened() {
-
         assertThatThrownBy(() -> redirect("" + directory, 0))
                 .hasMessageContaining("cannot write the log to " + directory);
     }
