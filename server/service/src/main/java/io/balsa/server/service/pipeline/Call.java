@@ -128,12 +128,15 @@ public final class Call implements CallerContext {
         var budget =
                 bytes < PREPAID_BYTES_MIN || !mayWait ? null : memory().budget(Account.RESPONSES);
         var paid = budget == null ? null : budget.prepay(memory().encodedBytes(bytes) + CALL_BYTES);
-        return paid == null || paid.isDone() ? null : paid;
+        return paid == null || paid.isDone()
+                ? null
+                : pipeline.awaitMemory(this, paid).thenApply(this::onWaitEnded);
     }
 
-    /// From now on, a response that has no memory is refused.
-    void stopWaiting() {
-        mayWait = false;
+    /// After a wait in vain, a response that has no memory is refused.
+    private boolean onWaitEnded(boolean hasMemory) {
+        mayWait = hasMemory;
+        return hasMemory;
     }
 
     /// Runs short tasks: the event loop of the connection, if there is one.

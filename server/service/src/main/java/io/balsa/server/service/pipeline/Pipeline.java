@@ -163,26 +163,13 @@ public final class Pipeline {
         }
         return result.exceptionallyCompose(failure ->
                 FailureCauses.of(failure) instanceof Postponed read
-                        ? runLater(call, step, read)
+                        ? read.memory.thenComposeAsync(_ -> run(call, step), call.executor())
                         : failedFuture(failure));
     }
 
-    private <T> CompletableFuture<T> runLater(Call call, Request<T> step, Postponed read) {
-        return awaitMemory(call, read)
-                .thenComposeAsync(
-                        hasMemory -> {
-                            if (!hasMemory) {
-                                call.stopWaiting();
-                            }
-                            return run(call, step);
-                        },
-                        call.executor());
-    }
-
     /// Completes with false if the memory never comes, or not in time.
-    private CompletableFuture<Boolean> awaitMemory(Call call, Postponed work) {
-        var inTime =
-                runtime.scheduler().completeOnTimeout(work.memory.copy(), false, MEMORY_NANOS_MAX);
+    CompletableFuture<Boolean> awaitMemory(Call call, CompletableFuture<Boolean> memory) {
+        var inTime = runtime.scheduler().completeOnTimeout(memory.copy(), false, MEMORY_NANOS_MAX);
         return call.requester().cancellation().interrupts(inTime);
     }
 
@@ -229,7 +216,7 @@ public final class Pipeline {
             Decoder<T> decoder,
             AtomicReference<@Nullable MemoryBudget> memory,
             Postponed decoding) {
-        return awaitMemory(call, decoding)
+        return awaitMemory(call, decoding.memory)
                 .thenComposeAsync(
                         hasMemory ->
                                 hasMemory

@@ -40,7 +40,8 @@ public interface CallerContext {
 
     /// Sets memory aside for the next response, until that has been sent.
     ///
-    /// @return null, unless the response should wait: then it completes when there is memory
+    /// @return null, unless the response should wait: then it completes when there is memory, or
+    ///   with false if that takes too long. It fails if the call is cancelled
     default @Nullable CompletableFuture<Boolean> prepayResponse(long bytes) {
         return null;
     }

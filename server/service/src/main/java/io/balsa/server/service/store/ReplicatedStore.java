@@ -204,12 +204,26 @@ public final class ReplicatedStore {
                             if (memory == null) {
                                 complete(response, applied.id(), result);
                             } else {
-                                var _ =
-                                        memory.thenRunAsync(
-                                                () -> deliver(caller, applied, response),
-                                                caller.runtime().background());
+                                deliverAfter(memory, caller, applied, response);
                             }
                         });
+    }
+
+    private void deliverAfter(
+            CompletableFuture<Boolean> memory,
+            CallerContext caller,
+            Applied<LazyResult> applied,
+            CompletableFuture<StoreResult> response) {
+        var _ =
+                memory.whenCompleteAsync(
+                        (_, failure) -> {
+                            if (failure == null) {
+                                deliver(caller, applied, response);
+                            } else {
+                                response.completeExceptionally(RequestFailure.afterWrite(failure));
+                            }
+                        },
+                        caller.runtime().background());
     }
 
     /// Blocks, on a worker.

@@ -10,9 +10,22 @@ import static java.util.Objects.requireNonNull;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.JsonFormat;
 
+import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KvLimits.WorkLimits;
+import io.balsa.kv.store.model.Operation;
 import io.balsa.server.StreamReader;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
+import io.balsa.server.service.memory.Ledger;
+import io.balsa.server.service.memory.Ledger.Account;
+import io.balsa.server.service.memory.Ledger.Classification;
+import io.balsa.server.service.memory.Ledger.Classification.Reserve;
+import io.balsa.server.service.memory.MemoryBudget;
+import io.balsa.server.service.pipeline.Call;
+import io.balsa.server.service.pipeline.Endpoints;
+import io.balsa.server.service.request.CallerCredentials;
+import io.balsa.server.service.request.RequestMemory;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.DeleteRangeRequest;
@@ -77,6 +90,42 @@ class LargeResponsesTest {
     @AfterEach
     void everyPinIsReleased() {
         members.await(() -> pins() == 0);
+    }
+
+    /// Meanwhile it holds its permit and its pin.
+    @Test
+    void aWriteWaitsOnlySoLongForTheMemoryOfItsResponse() {
+        var payer = new Classification("a", true, Reserve.NONE);
+        var ledger = new Ledger(64 << 20);
+        while (ledger.newPayer(payer).budget(Account.RESPONSES).reservation().add(10_000)) {
+            // Other calls take the whole share.
+        }
+        var memory =
+                new RequestMemory() {
+                    @Override
+                    public boolean stayOpen(long bytes) {
+                        return true;
+                    }
+
+                    @Override
+                    public MemoryBudget budget(Account account) {
+                        return ledger.newPayer(payer).budget(account);
+                    }
+                };
+        var member = server.running().member();
+        var transport =
+                new Call.Transport(
+                        CallerCredentials.ofHeader(null, null, null), memory, null, true);
+        var call = member.pipeline().open(Endpoints.named("etcdserverpb.KV/Put"), transport);
+        var put =
+                new Operation.Put(
+                        Bytes.of(stored.getFirst().getKey().toStringUtf8()), Bytes.EMPTY, true);
+
+        var result = member.store().execute(call, new Command.Execute(put, null, WorkLimits.NONE));
+        members.advance(Duration.ofSeconds(59));
+        assertThat(result).isNotDone();
+
+        members.await(result).release();
     }
 
     @Test
