@@ -67,7 +67,7 @@ final class RangeStream {
 
     void start(Consistency consistency) {
         client.onCancel(this::end);
-        client.onReady(() -> readNext(Consistency.LOCAL));
+        client.onReady(() -> readNext(consistency));
         readNext(consistency);
     }
 
@@ -77,7 +77,8 @@ final class RangeStream {
 
     /// After the first chunk, this member has applied the revision, so the rest can be read
     /// locally.
-    private void readNext(Consistency consistency) {
+    private void readNext(Consistency ofFirst) {
+        Consistency consistency;
         RangeQuery next;
         int skipped;
         synchronized (this) {
@@ -85,6 +86,7 @@ final class RangeStream {
                 return;
             }
             isReading = true;
+            consistency = first == null ? ofFirst : Consistency.LOCAL;
             skipped = sentKeys;
             var end = skipped + chunkKeys;
             next = rest.limited(rest.limit() > 0 ? Math.min(rest.limit(), end) : end);
@@ -97,7 +99,7 @@ final class RangeStream {
                                         .execute(() -> {
                                             if (failure == null) {
                                                 send(reply);
-                                                readNext(Consistency.LOCAL);
+                                                readNext(ofFirst);
                                             } else {
                                                 fail(failure);
                                             }
