@@ -10,6 +10,7 @@ import static java.util.stream.Collectors.joining;
 import io.balsa.raft.model.MemberId;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.ClusterGrpc;
+import io.balsa.wire.etcd.MemberAddRequest;
 import io.balsa.wire.etcd.MemberUpdateRequest;
 import io.balsa.wire.v1.AddLearnerRequest;
 import io.balsa.wire.v1.AdminServiceGrpc;
@@ -42,6 +43,20 @@ class MovedMembersTest {
                 .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: given member URLs are");
         assertThatThrownBy(() -> cluster.memberUpdate(update(2, "http://" + peerAddress(1))))
                 .hasMessage("FAILED_PRECONDITION: etcdserver: Peer URLs already exists");
+    }
+
+    @Test
+    void theHighestIdLeavesOthersForNewMembers() {
+        var leader = members.alone();
+        var highest = address(Long.MAX_VALUE, "127.0.0.1:1");
+        admin(leader).addLearner(AddLearnerRequest.newBuilder().setMember(highest).build());
+        admin(leader).remove(RemoveRequest.newBuilder().addMembers(Long.MAX_VALUE).build());
+        var add =
+                MemberAddRequest.newBuilder().addPeerURLs("http://127.0.0.1:2").setIsLearner(true);
+
+        var added = ClusterGrpc.newBlockingStub(members.channel(leader)).memberAdd(add.build());
+
+        assertThat(added.getMember().getID()).isEqualTo(2);
     }
 
     private static MemberUpdateRequest update(long id, String url) {

@@ -1,5 +1,7 @@
 package io.balsa.server.service.membership;
 
+import static java.util.function.Predicate.not;
+
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipChange;
@@ -23,6 +25,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Converts a request into a [MembershipChange], given the current membership. Whether it is safe
 /// is decided only by the Raft core of the leader.
@@ -55,11 +58,16 @@ final class MembershipChanges {
         return waits ? change : new MembershipChange.Immediate(change);
     }
 
-    /// Ids of removed members are never used again.
+    /// Ids of removed members are never used again. After the highest, it begins anew at 1.
     private static MemberId newId(Membership membership) {
         var known = new TreeSet<>(membership.members());
         known.addAll(membership.retired());
-        return MemberId.of(known.isEmpty() ? 1 : known.last().value() + 1);
+        var last = known.isEmpty() ? 0 : known.last().value();
+        return Stream.iterate(last % Long.MAX_VALUE + 1, id -> id + 1)
+                .map(MemberId::of)
+                .filter(not(known::contains))
+                .findFirst()
+                .orElseThrow();
     }
 
     /// The address of a learner can be changed at the same time, because it does not vote.
