@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import com.google.protobuf.ByteString;
+
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.server.api.gateway.Gateway;
 import io.balsa.server.net.grpc.GrpcCalls;
@@ -11,9 +13,15 @@ import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpRoutes;
 import io.balsa.server.process.ProcessRuntime;
 import io.balsa.server.service.request.CallerContext;
+import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.ServiceRuntime;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.KeyValue;
+import io.balsa.wire.etcd.PutRequest;
+import io.balsa.wire.etcd.PutResponse;
 import io.balsa.wire.etcd.WatchGrpc;
 import io.balsa.wire.etcd.WatchRequest;
+import io.balsa.wire.v1.Reason;
 import io.grpc.BindableService;
 import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.ServerServiceDefinition;
@@ -61,20 +69,41 @@ class GatewayFailuresIT {
         assertThat(fits).containsExactly(false);
     }
 
+    /// A client would repeat a write that seems to have been turned away.
+    @Test
+    void aCallWhoseResponseIsDroppedBeforeItIsJsonHasTimedOut() throws Exception {
+        var previous = KeyValue.newBuilder().setValue(ByteString.copyFrom(new byte[100_000]));
+        var service =
+                new KVGrpc.KVImplBase() {
+                    @Override
+                    public void put(PutRequest request, StreamObserver<PutResponse> client) {
+                        client.onNext(PutResponse.newBuilder().setPrevKv(previous).build());
+                        client.onCompleted();
+                    }
+                };
+
+        assertThat(post("kv/put", service))
+                .contains(" 504 ", "request timed out", "\"may_have_happened\":true");
+    }
+
     private String watch(byte[] message) throws Exception {
         return watch(() -> message);
     }
 
     private String watch(Supplier<byte[]> message) throws Exception {
+        return post("watch", watchWithResponse(message));
+    }
+
+    private String post(String path, BindableService service) throws Exception {
         var routes = new HttpRoutes();
-        var gateway = new Gateway(List.of(watchWithResponse(message)));
+        var gateway = new Gateway(List.of(service));
         routes.on(
                 HttpMethod.POST,
                 "/v3/{+path}",
                 request -> gateway.read(request).start(new Anonymous(new ProcessRuntime())));
         return fixture.exchange(
                 fixture.withMemory(1 << 20).port(routes),
-                "POST /v3/watch HTTP/1.0\r\nContent-Length: 2\r\n\r\n{}");
+                "POST /v3/%s HTTP/1.0\r\nContent-Length: 2\r\n\r\n{}".formatted(path));
     }
 
     /// A service that sends these bytes as its first message, and never ends the call.
@@ -110,7 +139,7 @@ class GatewayFailuresIT {
 
         @Override
         public <T> CompletableFuture<T> compute(Callable<T> task) {
-            return failedFuture(new AssertionError("nothing here is expensive"));
+            return failedFuture(RequestFailure.dropped(Reason.OVERLOADED, "the workers are busy"));
         }
 
         @Override

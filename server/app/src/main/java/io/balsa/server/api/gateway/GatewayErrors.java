@@ -3,6 +3,7 @@ package io.balsa.server.api.gateway;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.wire.v1.Reason;
 import io.grpc.Status;
 
 import java.nio.ByteBuffer;
@@ -31,6 +32,13 @@ final class GatewayErrors {
     /// The error of a call whose JSON could not be read or written in time.
     static Status dropped(RequestFailure failure) {
         return Status.UNAVAILABLE.withDescription(failure.getMessage());
+    }
+
+    /// The same for a call that has succeeded, and must not seem to have been turned away.
+    static HttpResponse afterSuccess() {
+        var text = Reason.ETCD_PREFIX + Reason.TIMED_OUT.etcdText();
+        var cause = RequestFailure.afterWrite(RequestFailure.dropped(Reason.TIMED_OUT, text));
+        return response(Status.UNAVAILABLE.withDescription(text).withCause(cause));
     }
 
     /// The last line of a stream that has failed.

@@ -13,6 +13,8 @@ import io.balsa.server.net.http.HttpRequest.HttpConnection;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.large.MessageSink;
 import io.balsa.server.service.request.CallerContext;
+import io.balsa.server.service.request.FailureCauses;
+import io.balsa.server.service.request.RequestFailure;
 import io.grpc.Metadata;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
@@ -209,6 +211,9 @@ record GatewayMethod<Q, A>(
                                 .whenComplete((json, failure) -> {
                                     if (failure == null) {
                                         response.complete(HttpResponse.json(200, json));
+                                    } else if (FailureCauses.of(failure)
+                                            instanceof RequestFailure) {
+                                        response.complete(GatewayErrors.afterSuccess());
                                     } else {
                                         response.completeExceptionally(failure);
                                     }
