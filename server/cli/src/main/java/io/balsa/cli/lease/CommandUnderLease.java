@@ -34,9 +34,6 @@ public record CommandUnderLease(
     /// The shell's exit code for "command not found".
     private static final int NO_COMMAND = 127;
 
-    /// The exit code of a process that a signal has killed is higher.
-    private static final int KILLED = 128;
-
     private static final long LOOK_MILLIS = 500;
 
     /// Runs a command, and returns its exit code.
@@ -51,7 +48,7 @@ public record CommandUnderLease(
                         CompletableFuture.anyOf(
                                 process.onExit(), signal, end.exceptionally(_ -> null)),
                         process);
-        if (!process.isAlive() && process.exitValue() <= KILLED && !signal.isDone()) {
+        if (!process.isAlive() && !isOfSignal(process.exitValue()) && !signal.isDone()) {
             return process.exitValue();
         }
         if (signal.isDone() || !process.isAlive()) {
@@ -60,6 +57,11 @@ public record CommandUnderLease(
         }
         stop(all, ttl.dividedBy(STOP_SHARE), new CompletableFuture<>());
         throw lost();
+    }
+
+    /// Whether it is 128 plus the number of a signal, as for a process that the signal has killed.
+    private static boolean isOfSignal(int exitCode) {
+        return exitCode > 128 && exitCode <= 128 + 64;
     }
 
     /// Waits for `event`, and returns the process and then its descendants. It looks for them
