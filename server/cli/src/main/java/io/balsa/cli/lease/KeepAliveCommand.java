@@ -55,6 +55,7 @@ final class KeepAliveCommand implements Callable<Integer> {
         if (isOnce && !command.isEmpty()) {
             throw CommandLineFailure.usage("--once and COMMAND are mutually exclusive");
         }
+        options.checkDashes(command);
         var client = options.client();
         var lease = client.leases("renewing", leases -> leases.keepAlive(id, this::show));
         var ttl = lease.ttl();

@@ -27,7 +27,7 @@ final class CommandUnderLock {
     private final DelayedShutdown shutdown = new DelayedShutdown();
 
     CommandUnderLock(String name, String value, List<String> command, LockOptions options) {
-        options.checkDashes(command);
+        options.connection().checkDashes(command);
         this.name = checked(name);
         this.value = value;
         this.command = command;

@@ -2,17 +2,14 @@ package io.balsa.cli.lock;
 
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.Arguments;
-import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +26,7 @@ import java.util.concurrent.Callable;
             "The command gets a fencing token in BALSA_FENCING_TOKEN that is higher than that of",
             "any previous holder. The protected resource should reject lower tokens.",
             "If the lock is lost, the command and its descendants are terminated.",
+            "So are the descendants of a command that a signal kills.",
             "Without a command, the lock is held until Ctrl-C."
         })
 public final class LockCommand implements Callable<Integer> {
@@ -69,26 +67,7 @@ public final class LockCommand implements Callable<Integer> {
                 description = "How long to wait for the lock (default: forever).")
         private @Nullable Duration wait;
 
-        @Spec(Spec.Target.MIXEE)
-        private CommandSpec spec = CommandSpec.create();
-
         @Mixin private ClientCommandOptions connection = new ClientCommandOptions();
-
-        /// Rejects a line in which an unset variable has shifted the command, or left it out.
-        void checkDashes(List<String> command) {
-            var parsed = spec.commandLine().getParseResult();
-            var all = parsed.originalArgs();
-            var after = all.size() - all.indexOf("--") - 1;
-            var precedeTheName =
-                    after
-                            == parsed.matchedPositionalsSet().stream()
-                                    .mapToInt(each -> each.originalStringValues().size())
-                                    .sum();
-            if (all.contains("--") && !precedeTheName && (after == 0 || after != command.size())) {
-                throw CommandLineFailure.usage(
-                        "expected the COMMAND after --, and the other arguments before it");
-            }
-        }
 
         Duration ttl() {
             return Arguments.positive("--ttl", ttl);

@@ -12,12 +12,17 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 import java.time.Duration;
+import java.util.List;
 
 /// The options shared by all commands that send requests to the cluster.
 public final class ClientCommandOptions {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec = CommandSpec.create();
 
     @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
@@ -50,6 +55,18 @@ public final class ClientCommandOptions {
     /// See [OutputOption#print].
     public void print(JsonNode json, String text) {
         output.print(json, text);
+    }
+
+    /// Rejects a line in which an unset variable has shifted a child command, or left it out. Only
+    /// an argument that looks like an option gives `--` another place.
+    public void checkDashes(List<String> command) {
+        var all = spec.commandLine().getParseResult().originalArgs();
+        var rest = all.subList(all.indexOf("--") + 1, all.size());
+        if (all.contains("--")
+                && (rest.isEmpty() || !(rest.equals(command) || rest.getFirst().startsWith("-")))) {
+            throw CommandLineFailure.usage(
+                    "expected the COMMAND after --, and the other arguments before it");
+        }
     }
 
     /// How long a request may take.
