@@ -18,9 +18,12 @@ clusterName: balsa
 
 # Settings of docs/operate/configuration.md, such as `history.retention_secs: 3600`.
 settings:
-  logging.format: json
-  # Completes a scale-down. A cluster never shrinks below three voters in this way.
-  autopilot.remove_dead_after_secs: 60
+  # These are nested, so that either spelling overrides them.
+  logging:
+    format: json
+  autopilot:
+    # Completes a scale-down. A cluster never shrinks below three voters in this way.
+    remove_dead_after_secs: 60
 
 # The heap is derived from the memory limit. The smallest supported limit is 256Mi.
 resources:

@@ -150,8 +150,11 @@ upgrade() {
   step 'Upgrade to another image and setting, with new certificates'
   must kubectl delete secret balsa-client-tls balsa-peer-tls
   must ctr --namespace k8s.io images tag localhost/balsa:local localhost/balsa:next
-  must release --set image.tag=next --set settings.history.retention_revisions=1000000
+  must release --set image.tag=next --set settings.history.retention_revisions=1000000 \
+    --set settings.logging.format=text
   settle 3
+  check 'a default is overridden' \
+    [ "$(pods '[.[].spec.containers[].env[] | select(.name == "BALSA_LOGGING_FORMAT").value] | unique[]')" = text ]
   check 'all pods have the new image' [ "$(pods '[.[].spec.containers[].image] | unique[]')" = localhost/balsa:next ]
 }
 

@@ -123,7 +123,9 @@ labels:
     {{- range $name, $inner := $value -}}
       {{- $_ := set $settings (printf "%s.%s" $key $name) $inner -}}
     {{- end -}}
-  {{- else if not (kindIs "invalid" $value) -}}
+  {{- else if kindIs "invalid" $value -}}
+    {{- $_ := unset $settings $key -}}
+  {{- else -}}
     {{- $_ := set $settings $key $value -}}
   {{- end -}}
 {{- end -}}
