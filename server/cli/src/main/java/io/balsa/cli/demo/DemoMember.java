@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.cli.demo.Demo.DemoPrinter;
 import io.balsa.client.Endpoint;
+import io.balsa.server.config.Settings;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -14,6 +15,8 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -94,30 +97,24 @@ record DemoMember(int id, Endpoint client, Endpoint peer, Path directory) {
 
         /// @throws IOException if the process cannot be started
         static MemberProcess start(DemoMember member, DemoPrinter printer) throws IOException {
-            var command = command(arguments(member));
-            var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            var file = member.configuration().toString();
+            var builder =
+                    new ProcessBuilder(command("serve", "--config", file, "--exit-on-stdin-eof"));
+            removeSettings(builder.environment());
+            var process = builder.redirectErrorStream(true).start();
             var output = process.inputReader(UTF_8);
             Thread.ofVirtual().start(() -> pass(output, member.id(), printer));
             return new MemberProcess(member, process);
         }
 
-        /// Settings that must differ between members are passed as options, because environment
-        /// variables would override the file.
-        static String[] arguments(DemoMember member) {
-            return new String[] {
-                "serve",
-                "--config",
-                member.configuration().toString(),
-                "--node-id",
-                Integer.toString(member.id()),
-                "--listen-addr",
-                member.peer().toString(),
-                "--data-dir",
-                member.data().toString(),
-                "--http-port",
-                Integer.toString(member.client().port()),
-                "--exit-on-stdin-eof"
-            };
+        /// Removes the settings that are meant for a real member, such as its backup.
+        static void removeSettings(Map<String, String> environment) {
+            for (var setting : Settings.all()) {
+                if (!setting.key().matches("(logging|internal)\\..*")) {
+                    environment.remove(setting.variable());
+                    Optional.ofNullable(setting.shortVariable()).ifPresent(environment::remove);
+                }
+            }
         }
 
         /// The command line for `balsa` with these arguments, using this process's JVM, options and

@@ -2,19 +2,16 @@ package io.balsa.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static java.util.Objects.requireNonNull;
-
 import io.balsa.cli.demo.DemoMember.MemberProcess;
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.Overrides;
-import io.balsa.server.config.Settings;
 
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 class DemoMemberTest {
     private final List<DemoMember> members =
@@ -43,26 +40,14 @@ class DemoMemberTest {
     }
 
     @Test
-    void perMemberSettingsAreAlsoPassedAsOptions() throws Exception {
-        var member = members.get(1);
-        var options = List.of(MemberProcess.arguments(member));
-        var text = member.configurationText(members);
-        var others =
-                Map.of("NODE_ID", "9", "LISTEN_ADDR", "h:1", "DATA_DIR", "d", "HTTP_PORT", "1");
-        var overrides = Overrides.none().variables(others);
-        for (var setting :
-                List.of(
-                        Settings.NODE_ID,
-                        Settings.PEER_LISTEN,
-                        Settings.DATA_DIR,
-                        Settings.CLIENT_PORT)) {
-            var option = requireNonNull(setting.option()).replaceFirst(" .*", "");
-            overrides.option(option, setting, options.get(options.indexOf(option) + 1));
+    void inheritsNoSettingOfARealMember() {
+        var environment = new HashMap<String, String>();
+        for (var name : List.of("BALSA_BACKUP_URL", "DATA_DIR", "LOG_LEVEL", "PATH")) {
+            environment.put(name, "set");
         }
 
-        var config = ConfigReader.read("balsa.toml", text, overrides);
-        var inFile = ConfigReader.read("balsa.toml", text, Overrides.none());
-        assertThat(config.node()).isEqualTo(inFile.node());
-        assertThat(config.listeners()).isEqualTo(inFile.listeners());
+        MemberProcess.removeSettings(environment);
+
+        assertThat(environment).containsOnlyKeys("LOG_LEVEL", "PATH");
     }
 }
