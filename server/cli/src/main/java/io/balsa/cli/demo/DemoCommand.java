@@ -1,6 +1,7 @@
 package io.balsa.cli.demo;
 
 import io.balsa.cli.demo.Demo.DemoPrinter;
+import io.balsa.cli.member.ConnectionOptions;
 import io.balsa.cli.terminal.Arguments;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.OutputOption;
@@ -125,11 +126,24 @@ public final class DemoCommand implements Callable<Integer> {
     private static String options(List<DemoMember> members) {
         var ports = members.stream().map(member -> member.client().port()).toList();
         var isDefault = ports.equals(CLIENT_PORTS.subList(0, Math.min(3, ports.size())));
-        if (isDefault) {
-            return "";
-        }
         var all = members.stream().map(member -> member.client().toString()).toList();
-        return " --endpoints " + String.join(",", all);
+        return isDefault && connectsTo(all.getFirst())
+                ? ""
+                : " --endpoints " + String.join(",", all);
+    }
+
+    /// A context or a variable may send a command without options to a real cluster.
+    private static boolean connectsTo(String endpoint) {
+        try {
+            return new ConnectionOptions()
+                    .settings()
+                    .endpoints()
+                    .getFirst()
+                    .toString()
+                    .equals(endpoint);
+        } catch (CommandLineFailure _) {
+            return false;
+        }
     }
 
     /// Checks that all ports are free before anything is started.
