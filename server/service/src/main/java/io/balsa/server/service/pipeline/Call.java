@@ -133,7 +133,7 @@ public final class Call implements CallerContext {
                 : pipeline.awaitMemory(this, paid).thenApply(this::onWaitEnded);
     }
 
-    /// After a wait in vain, a response that has no memory is refused.
+    /// Once a wait has failed, a response that has no memory is refused.
     private boolean onWaitEnded(boolean hasMemory) {
         mayWait = hasMemory;
         return hasMemory;
