@@ -175,7 +175,14 @@ public abstract sealed class HostBuilder<B extends HostBuilder<B>>
     }
 
     /// The size of the largest command. The default is 2 MiB. Use the same everywhere.
+    ///
+    /// @throws IllegalArgumentException above 8 MiB, half of the largest message between members
     public B commandBytesMax(int bytes) {
+        var most = TransportOptions.DEFAULT.limits().frameBytesMax() / 2;
+        if (bytes > most) {
+            throw new IllegalArgumentException(
+                    "commandBytesMax must be at most %d: split larger commands".formatted(most));
+        }
         nodeLimits = nodeLimits.withCommandBytesMax(bytes);
         return self();
     }

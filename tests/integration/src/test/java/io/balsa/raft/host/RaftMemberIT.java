@@ -48,6 +48,13 @@ class RaftMemberIT {
         members.values().forEach(RaftMember::close);
     }
 
+    /// The leader would append such a command, and could never send it.
+    @Test
+    void rejectsALimitForCommandsThatNoMessageCanCarry() {
+        assertThatThrownBy(() -> newMember(1).commandBytesMax(32 << 20))
+                .hasMessageContaining("at most 8388608");
+    }
+
     @Test
     void replicatesOverSocketsAndRecoversFromDisk() throws Exception {
         var initialMembers = FreePorts.members(3);
