@@ -115,6 +115,7 @@ public final class RequestAdmission<R> {
     }
 
     public boolean submit(ByteBuffer command) {
+        var wasOpen = !inbox.isClosed(); // By a later look, the command may have been applied.
         RaftException rejection = tooLarge(command);
         if (rejection == null) {
             var taken = taken(command, RequestOptions.DEFAULT, 0);
@@ -125,7 +126,7 @@ public final class RequestAdmission<R> {
         if (rejection != null) {
             counterRecorder.rejected(rejection, 1);
         }
-        return rejection == null && !inbox.isClosed();
+        return rejection == null && wasOpen;
     }
 
     private RaftException.@Nullable TooLarge tooLarge(ByteBuffer command) {
