@@ -15,7 +15,8 @@ public interface Checkpointing extends OnDisk {
     void open(Path directory) throws Exception;
 
     /// Creates `directory` with the current state. This call blocks commands, so it should make
-    /// hard links where it can.
+    /// hard links where it can. Its files must be writable, so that they can be synced. Empty
+    /// directories are not kept.
     void checkpoint(Path directory) throws Exception;
 
     /// Closes what [#open] has opened, before the directory is replaced and when the replica stops.
