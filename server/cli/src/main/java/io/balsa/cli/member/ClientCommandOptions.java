@@ -63,7 +63,10 @@ public final class ClientCommandOptions {
         var all = spec.commandLine().getParseResult().originalArgs();
         var rest = all.subList(all.indexOf("--") + 1, all.size());
         if (all.contains("--")
-                && (rest.isEmpty() || !(rest.equals(command) || rest.getFirst().startsWith("-")))) {
+                && (rest.isEmpty()
+                        || !(rest.equals(command)
+                                || (rest.size() > command.size()
+                                        && rest.getFirst().startsWith("-"))))) {
             throw CommandLineFailure.usage(
                     "expected the COMMAND after --, and the other arguments before it");
         }

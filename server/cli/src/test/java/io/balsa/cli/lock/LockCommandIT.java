@@ -70,6 +70,7 @@ class LockCommandIT {
         assertThat(run("127.0.0.1:1", "elect", "a", "--", "true").exitCode()).isEqualTo(2);
         assertThat(run("127.0.0.1:1", "lock", "a", "--").exitCode()).isEqualTo(2);
         assertThat(run("127.0.0.1:1", "lock", "--", "true").exitCode()).isEqualTo(2);
+        assertThat(run("127.0.0.1:1", "lock", "a", "ls", "--", "-l").exitCode()).isEqualTo(2);
         assertThat(CliRunner.run("lease", "keep-alive", "1", "--").exitCode()).isEqualTo(2);
         var members = TestCluster.endpoint(cluster.alone());
         assertThat(run(members, "lock", "--", "-a", "true", "--").exitCode()).isZero();
