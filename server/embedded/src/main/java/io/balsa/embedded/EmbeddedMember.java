@@ -157,6 +157,8 @@ public final class EmbeddedMember implements AutoCloseable {
         client.close();
         services.shutdown();
         server.close();
+        // Another thread may be closing it, as after a failure.
+        var _ = server.termination().exceptionally(_ -> null).join();
         services.shutdownNow();
     }
 }

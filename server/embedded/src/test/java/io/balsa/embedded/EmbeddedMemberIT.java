@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 class EmbeddedMemberIT {
     private static final String SMALL_SEGMENTS = "" + (4 << 20);
@@ -59,6 +60,20 @@ class EmbeddedMemberIT {
         try (var again = EmbeddedMember.start(options)) {
             assertThat(again.client().keys().text("a")).contains("1");
         }
+    }
+
+    @Test
+    void isClosedWhenEitherOfTwoCallsReturns() throws Exception {
+        var member = start(MemberOptions.standalone(directory));
+        Supplier<Boolean> close =
+                () -> {
+                    member.close();
+                    return member.termination().isDone();
+                };
+
+        var other = CompletableFuture.supplyAsync(close, Thread::startVirtualThread);
+
+        assertThat(List.of(close.get(), other.join())).containsOnly(true);
     }
 
     /// The sockets on which this process listens.
