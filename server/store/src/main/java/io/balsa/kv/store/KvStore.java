@@ -186,6 +186,8 @@ public final class KvStore
     private volatile int version = FIRST_VERSION;
     private Bytes backupState = Bytes.EMPTY;
     private volatile boolean needsBump;
+
+    private volatile boolean isRestoring;
     private volatile RevisionTimes times = RevisionTimes.NONE;
 
     // Of the last command, and the revision before the first command of that term.
@@ -581,6 +583,20 @@ public final class KvStore
 
     @Override
     public void restore(InputStream in) throws IOException {
+        isRestoring = true;
+        try {
+            replaceState(in);
+        } finally {
+            isRestoring = false;
+        }
+    }
+
+    /// Whether it is reading a snapshot, which takes as long as the keys need. Thread-safe.
+    public boolean isRestoring() {
+        return isRestoring;
+    }
+
+    private void replaceState(InputStream in) throws IOException {
         // Watches must not see the new changes with the old permissions.
         var header =
                 StateRestoration.restore(in, store, supportedVersion, last -> setAuth(last.auth()));

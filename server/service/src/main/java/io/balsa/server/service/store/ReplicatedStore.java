@@ -524,6 +524,11 @@ public final class ReplicatedStore {
         return node.divergedFrom();
     }
 
+    /// See [KvStore#isRestoring].
+    public boolean isRestoring() {
+        return store.isRestoring();
+    }
+
     /// Whether the store has reached its quota, so that puts are rejected.
     public boolean isFull() {
         return store.space().isFull();

@@ -112,18 +112,20 @@ public record HealthRoutes(Member member, boolean showsDetails) {
                         : Optional.empty());
     }
 
-    /// A restart does not help an apply thread that waits for the disk.
+    /// A restart does not help an apply thread that waits for the disk, or restores a snapshot.
     private CompletionStage<Optional<String>> applyProblem() {
         var _ = member.diskProbe().problem();
-        return isDiskWaiting()
+        return isExcused()
                 ? completedStage(Optional.empty())
                 : member.applyProbe()
                         .problem()
-                        .thenApply(problem -> problem.filter(_ -> !isDiskWaiting()));
+                        .thenApply(problem -> problem.filter(_ -> !isExcused()));
     }
 
-    private boolean isDiskWaiting() {
-        return member.diskProbe().isWaiting() || member.store().state().disk() == DiskState.STALLED;
+    private boolean isExcused() {
+        return member.store().isRestoring()
+                || member.diskProbe().isWaiting()
+                || member.store().state().disk() == DiskState.STALLED;
     }
 
     /// `GET /health`, as in etcd: 200 if the member works, no alarm is active and the cluster
