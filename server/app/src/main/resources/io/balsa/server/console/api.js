@@ -43,7 +43,19 @@ connection.user = session?.name ?? null;
 let password = null;
 let lastActivity = Date.now();
 for (const event of ['pointerdown', 'keydown']) {
-    addEventListener(event, () => (lastActivity = Date.now()), {capture: true, passive: true});
+    addEventListener(event, () => {
+        endIdleSession();
+        lastActivity = Date.now();
+    }, {capture: true, passive: true});
+}
+
+/** The token itself may never expire, because polling keeps it in use. */
+function endIdleSession() {
+    if (session && Date.now() - lastActivity > IDLE_MILLIS) {
+        session = password = null;
+        sessionStorage.removeItem(SESSION);
+        update({user: null, grants: null});
+    }
 }
 
 const listeners = new Set();
@@ -186,7 +198,7 @@ function plain(message) {
 
 /** Renews the current user's token. Returns whether it succeeded. */
 async function renew() {
-    if (password === null || Date.now() - lastActivity > IDLE_MILLIS) {
+    if (password === null) {
         return false;
     }
     return logIn(session.name, password).then(() => true, () => false);
@@ -237,6 +249,7 @@ export async function refreshHealth() {
 
 /** Polls the verdict for as long as the page is open. */
 export async function pollHealth() {
+    endIdleSession();
     await refreshHealth();
     setTimeout(pollHealth, HEALTH_MILLIS);
 }

@@ -278,8 +278,9 @@ class ConsoleMembersIT {
         page.awaitText("requests require a user whose roles permit them.");
 
         page.evaluate("Date.now = (now => () => now() + 31 * 60_000)(Date.now)");
-        assertThat(page.evaluate(endTokens).asText()).isEqualTo("1");
         page.awaitText("This cluster requires authentication.");
+        assertThat(page.evaluate("JSON.stringify(sessionStorage)").asText())
+                .doesNotContain("token");
     }
 
     @Test
