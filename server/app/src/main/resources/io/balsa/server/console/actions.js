@@ -61,8 +61,9 @@ export function Commands({balsa, call, body, pipe, path = call && `v3/${call}`})
     const token = user ? ' -H "Authorization: Bearer $TOKEN"' : '';
     const json = JSON.stringify(body ?? {}).replaceAll("'", "'\\''");
     const lines = [
-        balsa && `balsa ${balsa}`,
-        path && `curl${token} -d '${json}' ${home}${path}${pipe ? ` | ${pipe}` : ''}`,
+        // A shell would cut the argument at a zero byte, and keep a password in its history.
+        balsa && !balsa.includes('\\x00') && `balsa ${balsa}`,
+        path && !body?.password && `curl${token} -d '${json}' ${home}${path}${pipe ? ` | ${pipe}` : ''}`,
     ].filter(Boolean);
     return html`
         <details class="commands">

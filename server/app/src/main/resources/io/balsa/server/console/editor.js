@@ -88,7 +88,8 @@ function Conflicts({parts, onResolved, onKeepTheirs}) {
 /** What to do with a draft after its key has changed to `now`, which is null if it was deleted. */
 function rebased(draft, now) {
     if (!now) {
-        return {base: {value: null}, notice: t('Another client deleted this key. Saving creates it again.')};
+        const lease = draft.base.lease ? ` ${t('This key had a lease. It is restored without one, and will not expire.')}` : '';
+        return {base: {value: null}, notice: t('Another client deleted this key. Saving creates it again.') + lease};
     }
     if (draft.isHex || !isEditableText(now.value)) {
         return {base: now, notice: t('Another client modified this key. Binary values cannot be merged, so saving replaces theirs.')};

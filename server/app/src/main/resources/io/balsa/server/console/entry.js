@@ -83,7 +83,8 @@ function useKeyValue(key, revision) {
 /** A key with its metadata and value. */
 export function Entry({of, route, onChange, onCollect}) {
     const [, redraw] = useReducer(count => count + 1, 0);
-    const [isDeleting, setDeleting] = useState(false);
+    // The version that the user saw, which a later poll must not replace.
+    const [deleting, setDeleting] = useState(null);
     const {value: kv, error, reload} = useKeyValue(of, route.at);
     const done = () => {
         reload();
@@ -100,7 +101,7 @@ export function Entry({of, route, onChange, onCollect}) {
         ${kv && isWritable && html`<button class="main" onClick=${() => redraw(startEditing(kv))}>${t('Edit')}</button>`}
         <a class="button" href=${link('history', {key: of})}>${t('History')}</a>
         <a class="button" href=${link('watch', {key: of})}>${t('Watch')}</a>
-        ${kv && isWritable && html`<button class="danger" onClick=${() => setDeleting(true)}>${t('Delete')}</button>`}`;
+        ${kv && isWritable && html`<button class="danger" onClick=${() => setDeleting(kv)}>${t('Delete')}</button>`}`;
     return html`
         <${Card} kind="entry padded" title=${title} aside=${actions}>
             <${Failure} error=${error} />
@@ -113,8 +114,8 @@ export function Entry({of, route, onChange, onCollect}) {
                 <${About} kv=${kv} />
                 <${Value} kv=${kv} route=${route} />
                 <${Commands} balsa=${`get ${quoted(of)}`} call="kv/range" body=${{key: btoa(of)}} />`}
-            ${isDeleting && kv
-                && html`<${DeleteKey} of=${of} kv=${kv} onClose=${() => setDeleting(false)} onDone=${done} />`}
+            ${deleting
+                && html`<${DeleteKey} of=${of} kv=${deleting} onClose=${() => setDeleting(null)} onDone=${done} />`}
         <//>`;
 }
 

@@ -250,6 +250,13 @@ class ConsoleIT {
         page.await("named('Edit') && text().includes('mine again')");
         page.press("Delete");
         page.awaitText("Delete the key app/motd?");
+        put("app/motd", "unseen");
+        page.awaitText("unseen");
+        page.press("Delete");
+        page.awaitText("This key was modified concurrently.");
+        page.press("Cancel");
+        page.press("Delete");
+        page.awaitText("Delete the key app/motd?");
         page.press("Delete");
         page.awaitText("This key does not exist.");
         assertThat(page.errors()).isEmpty();
@@ -486,6 +493,9 @@ class ConsoleIT {
         page.awaitText("a\\u{202e}b\\u{0}c\\n");
         page.press("b\\xff\\x00");
         page.awaitText("000000  ff 00");
+        assertThat(page.evaluate("document.querySelector('.entry .commands').textContent").asText())
+                .contains("curl")
+                .doesNotContain("balsa get");
         page.press("huge");
         page.awaitText("Showing the first 64 KiB.");
 
