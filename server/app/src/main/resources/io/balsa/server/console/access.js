@@ -73,7 +73,7 @@ function revokeCommand(role, key, end) {
     }
     if (end === '\0') {
         return key === '\0'
-            ? {balsa: `role revoke-permission --prefix ${role} ''`}
+            ? {balsa: `role revoke-permission --prefix ${role} ""`}
             : {balsa: `role revoke-permission --from-key ${role} ${quoted(key)}`};
     }
     return end === after(key)
