@@ -243,6 +243,9 @@ final class Progress {
             probe();
             isProbeSent = true;
             lastProgressAt = LONG_AGO;
+        } else if (awaitsSnapshot()) {
+            // The transfer may have ended. If the follower is dead, the next one fails.
+            isProbeSent = false;
         }
     }
 

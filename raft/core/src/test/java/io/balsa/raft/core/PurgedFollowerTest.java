@@ -72,6 +72,21 @@ class PurgedFollowerTest {
         assertThat(leader.done(Effect.SendSnapshot.class)).isEmpty();
     }
 
+    /// The transfer may have ended. Only the failure of another one lets the leader purge again.
+    @Test
+    void isOfferedTheSnapshotAgainIfItDiesBeforeItHasInstalledIt() {
+        leader.step(new Event.Unreachable(THREE));
+        commit();
+        purge(3);
+        leader.receive(THREE, new Appended(2, 2, leader.now()));
+        leader.forget();
+
+        leader.step(new Event.Unreachable(THREE));
+
+        assertThat(leader.done(Effect.SendSnapshot.class))
+                .containsExactly(new Effect.SendSnapshot(THREE, 2));
+    }
+
     @Test
     void getsNothingOnceItIsRemoved() {
         leader.step(new Event.Unreachable(THREE));
