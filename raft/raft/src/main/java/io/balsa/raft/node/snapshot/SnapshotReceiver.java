@@ -86,6 +86,9 @@ final class SnapshotReceiver {
     }
 
     void onProbe(MemberId from, long probedTerm) {
+        if (probedTerm < term) {
+            return; // Its offers would be ignored, so its transfer must time out.
+        }
         // Deltas would continue a snapshot that is distrusted.
         var index = usableIndex() == local.latestIndex() ? usableIndex() : 0;
         link.send(from, new SnapshotAck(probedTerm, index, null, 0, false));

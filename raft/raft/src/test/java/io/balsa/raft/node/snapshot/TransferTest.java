@@ -458,6 +458,8 @@ class TransferTest {
 
         assertThat(received.open).isZero();
         assertThat(follower.store.latest()).isNull();
+        group.pass((LIMITS.attemptsMax() + 1L) * LIMITS.chunkTimeoutNanos());
+        assertThat(offered.open).isZero();
     }
 
     @Test
