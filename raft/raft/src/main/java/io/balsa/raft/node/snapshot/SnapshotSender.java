@@ -386,7 +386,7 @@ final class SnapshotSender {
         /// Closes `snapshot` if it fails.
         OutgoingSnapshot(OpenSnapshot snapshot, FileSource source) throws IOException {
             this.snapshot = snapshot;
-            add(Manifest.fileOf(snapshot.id()), snapshot::read);
+            add(Manifest.fileOf(snapshot.id()), this::readSnapshot);
             try {
                 files = source.openFor(snapshot);
                 if (files != null) {
@@ -395,6 +395,16 @@ final class SnapshotSender {
             } catch (IOException e) {
                 close();
                 throw e;
+            }
+        }
+
+        /// A sector that cannot be read needs a new snapshot, like one with a wrong checksum.
+        private void readSnapshot(long position, ByteBuffer target)
+                throws CorruptSnapshotException {
+            try {
+                snapshot.read(position, target);
+            } catch (IOException e) {
+                throw new CorruptSnapshotException(String.valueOf(e.getMessage()));
             }
         }
 
