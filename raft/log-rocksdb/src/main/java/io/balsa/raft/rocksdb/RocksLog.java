@@ -5,6 +5,8 @@ import static io.balsa.raft.core.Check.check;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.log.MembershipFormat;
+import io.balsa.raft.log.disk.DataDirectory;
+import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.LogSlice;
 import io.balsa.raft.model.MembershipEntry;
@@ -21,6 +23,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,6 +51,7 @@ public final class RocksLog implements LogStore {
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
 
     private volatile LogState state;
+    private volatile Closeable directoryLock = () -> {};
     private boolean isClosed;
     private @Nullable Throwable failure;
 
@@ -57,7 +61,17 @@ public final class RocksLog implements LogStore {
     /// @throws CorruptLogException when entries are missing or corrupt
     public static LogStore open(Path directory) throws IOException {
         RocksLibrary.load();
-        return new RocksLogFiles(directory).open();
+        // RocksDB takes its own lock only after a torn write has been cut off.
+        FileDisk.createDirectory(directory.toAbsolutePath());
+        var owned = DataDirectory.openUnchecked(directory);
+        try {
+            var log = new RocksLogFiles(directory).open();
+            log.directoryLock = owned::close;
+            return log;
+        } catch (IOException | RuntimeException failure) {
+            owned.close();
+            throw failure;
+        }
     }
 
     /// Takes ownership of `database`.
@@ -245,12 +259,13 @@ public final class RocksLog implements LogStore {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         lock.writeLock().lock();
         try {
             if (!isClosed) {
                 isClosed = true;
                 database.close();
+                directoryLock.close();
             }
         } finally {
             lock.writeLock().unlock();

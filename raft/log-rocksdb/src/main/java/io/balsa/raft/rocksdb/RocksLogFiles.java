@@ -9,7 +9,6 @@ import io.balsa.raft.log.segment.UnusableMarkerFile;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.CorruptLogException;
-import io.balsa.raft.spi.LogStore;
 
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -50,7 +49,7 @@ public final class RocksLogFiles implements LogFiles {
     }
 
     @Override
-    public LogStore open() throws IOException {
+    public RocksLog open() throws IOException {
         UnusableMarkerFile.check(FileDisk.open(directory));
         var database = directory.resolve(DATABASE);
         if (!FileStatus.exists(database)) {

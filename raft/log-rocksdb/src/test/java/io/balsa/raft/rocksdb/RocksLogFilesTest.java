@@ -3,6 +3,8 @@ package io.balsa.raft.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.util.Comparator.naturalOrder;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.log.disk.FileDisk;
@@ -63,6 +65,25 @@ class RocksLogFilesTest {
 
     private MemberStores repair() throws IOException {
         return MemberStores.open(files, FileDisk.open(directory.resolve("snapshots")), true);
+    }
+
+    /// What looks like a torn write may be one that is in progress.
+    @Test
+    void aSecondOpenChangesNoFile() throws IOException {
+        try (var _ = RocksLog.open(directory.resolve("log"));
+                var all = Files.list(database())) {
+            var wal =
+                    all.filter(file -> file.toString().endsWith(".log"))
+                            .max(naturalOrder())
+                            .orElseThrow();
+            var size = Files.size(Files.write(wal, new byte[] {1, 2, 3}, APPEND));
+
+            assertThatThrownBy(() -> RocksLog.open(directory.resolve("log")))
+                    .isInstanceOf(IOException.class);
+
+            assertThat(wal).hasSize(size);
+        }
+        RocksLog.open(directory.resolve("log")).close();
     }
 
     @Test
