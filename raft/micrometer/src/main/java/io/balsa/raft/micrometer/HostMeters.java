@@ -2,6 +2,7 @@ package io.balsa.raft.micrometer;
 
 import io.balsa.raft.HostStatus;
 import io.balsa.raft.RaftHost;
+import io.balsa.raft.Subscription;
 import io.balsa.raft.host.RunningHost;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.metrics.RaftCounters;
@@ -15,12 +16,15 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToDoubleFunction;
 
 /// The Micrometer meters of a [RaftHost]: gauges named `raft.host.…`, and the sums of its replicas'
 /// counters, also under `raft.host.…`. Their number does not depend on the number of groups. For
-/// the details of one group, bind [RaftMeters] to its node, with a tag for the group.
-public final class HostMeters implements MeterBinder {
+/// the details of one group, bind [RaftMeters] to its node, with a tag for the group. Close this
+/// with the host, to remove its meters.
+public final class HostMeters implements MeterBinder, AutoCloseable {
     /// A sample visits every replica, so the meters of one scrape share it.
     private static final long SAMPLE_NANOS = 1_000_000_000;
 
@@ -57,6 +61,7 @@ public final class HostMeters implements MeterBinder {
 
     private final RunningHost<?> host;
     private final Tags tags;
+    private final List<Subscription> bindings = new CopyOnWriteArrayList<>();
     private @Nullable Sample sample;
 
     private record StatusValue(String name, String what, ToDoubleFunction<HostStatus> value) {}
@@ -72,6 +77,7 @@ public final class HostMeters implements MeterBinder {
     @Override
     public void bindTo(MeterRegistry registry) {
         var clock = registry.config().clock();
+        var before = Set.copyOf(registry.getMeters());
         for (var gauge : GAUGES) {
             Gauge.builder(
                             "raft.host." + gauge.name(),
@@ -96,6 +102,13 @@ public final class HostMeters implements MeterBinder {
                 .description("Requests rejected because of a limit")
                 .tags(tags)
                 .register(registry);
+        bindings.add(RaftMeters.removal(registry, before, tags));
+    }
+
+    @Override
+    public void close() {
+        bindings.forEach(Subscription::close);
+        bindings.clear();
     }
 
     private static long rejections(RaftCounters counters) {

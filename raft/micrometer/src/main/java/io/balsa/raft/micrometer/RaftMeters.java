@@ -13,6 +13,7 @@ import io.balsa.raft.node.metrics.RaftGauge;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
@@ -23,6 +24,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +34,7 @@ import java.util.function.Supplier;
 /// your own tags. Reading them is very cheap.
 ///
 /// Binding enables [io.balsa.raft.node.RuntimeSwitches#stages]. Close this with the member, to
-/// unsubscribe from its state.
+/// remove its meters.
 public final class RaftMeters implements MeterBinder, AutoCloseable {
     /// The buckets of a histogram end at powers of two of nanoseconds, from 16 µs to 17 s.
     private static final int BUCKET_BITS_MIN = 14;
@@ -52,6 +54,7 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
     @Override
     public void bindTo(MeterRegistry registry) {
         node.switches().stages(true);
+        var before = Set.copyOf(registry.getMeters());
         for (var gauge : RaftGauge.OF_MEMBER) {
             Gauge.builder(gauge.name(), () -> gauge.value().applyAsDouble(node.state()))
                     .description(gauge.what())
@@ -61,7 +64,21 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
         }
         bindCounters(registry);
         bindTimes(registry);
+        subscriptions.add(removal(registry, before, tags));
         bindFollowers(registry);
+    }
+
+    /// Removes the meters with these tags that are new by now. A registry would keep them in the
+    /// place of those of a restarted member.
+    static Subscription removal(MeterRegistry registry, Set<Meter> before, Tags tags) {
+        var wanted = tags.stream().toList();
+        var own =
+                registry.getMeters().stream()
+                        .filter(meter ->
+                                !before.contains(meter)
+                                        && meter.getId().getTags().containsAll(wanted))
+                        .toList();
+        return () -> own.forEach(registry::remove);
     }
 
     // ---- Counters ----
@@ -192,6 +209,8 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
                                         true));
                     }
                 }));
+        subscriptions.add(
+                () -> gauges.values().forEach(meters -> meters.register(List.of(), true)));
     }
 
     private Row<?> row(MemberId follower, RaftGauge<RaftGauge.Follower> gauge) {

@@ -49,9 +49,7 @@ class RaftMetersTest {
     @AutoClose private final Node<Integer> node = start(ONE, alone());
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
-    @AutoClose
-    @SuppressWarnings("UnusedVariable") // JUnit closes it.
-    private final RaftMeters meters = bind(node, registry);
+    @AutoClose private final RaftMeters meters = bind(node, registry);
 
     private static RaftMeters bind(Node<?> node, MeterRegistry registry) {
         var meters = new RaftMeters(node, Tags.of("group", "orders"));
@@ -76,6 +74,16 @@ class RaftMetersTest {
 
     private static Membership alone() {
         return Membership.ofVoters(new TreeMap<>(Map.of(ONE, "nowhere")));
+    }
+
+    /// Otherwise those of a restarted member would show the old one.
+    @Test
+    void closingRemovesTheMeters() {
+        var other = registry.counter("raft.other");
+
+        meters.close();
+
+        assertThat(registry.getMeters()).containsExactly(other);
     }
 
     @Test
