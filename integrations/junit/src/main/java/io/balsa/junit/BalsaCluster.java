@@ -57,7 +57,7 @@ public final class BalsaCluster
     private final int size;
     private final List<BalsaMember> members = new ArrayList<>();
     private @Nullable BalsaClient client;
-    private boolean isShared;
+    private int sharingClasses;
 
     private BalsaCluster(int size) {
         this.size = size;
@@ -129,13 +129,14 @@ public final class BalsaCluster
 
     @Override
     public void beforeAll(ExtensionContext context) throws Exception {
-        isShared = true;
-        start();
+        if (sharingClasses++ == 0) { // It is called for nested classes too.
+            start();
+        }
     }
 
     @Override
     public void beforeEach(ExtensionContext context) throws Exception {
-        if (!isShared) {
+        if (sharingClasses == 0) {
             start();
         }
     }
@@ -201,7 +202,7 @@ public final class BalsaCluster
 
     @Override
     public void afterEach(ExtensionContext context) throws Exception {
-        if (!isShared) {
+        if (sharingClasses == 0) {
             end();
             return;
         }
@@ -217,8 +218,9 @@ public final class BalsaCluster
 
     @Override
     public void afterAll(ExtensionContext context) throws Exception {
-        end();
-        isShared = false;
+        if (--sharingClasses == 0) {
+            end();
+        }
     }
 
     private void end() throws IOException {

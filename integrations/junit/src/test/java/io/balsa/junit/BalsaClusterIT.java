@@ -9,6 +9,7 @@ import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
 import io.balsa.client.LeaseState;
 
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -21,6 +22,14 @@ import java.util.concurrent.TimeUnit;
 /// are processes.
 class BalsaClusterIT {
     @RegisterExtension static final BalsaCluster balsa = BalsaCluster.ofThree();
+
+    @Nested
+    class InANestedClass {
+        @Test
+        void areTheSame() {
+            assertThat(balsa.members()).hasSize(3);
+        }
+    }
 
     @Test
     void surviveTheLeaderAndItsReturn() throws Exception {
