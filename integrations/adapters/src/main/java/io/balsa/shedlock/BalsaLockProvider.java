@@ -56,8 +56,7 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
         var lease = client.leases().grant(time);
         try {
             return write(key, Condition.absent(key), lease, time)
-                    ? Optional.of(new Held(configuration, key, lease.id()))
-                    : Optional.empty();
+                    .map(revision -> new Held(configuration, key, revision, lease.id()));
         } catch (CallFailure failure) {
             // The write may have been applied, and would block the task for lockAtMostFor.
             client.asyncLeases().revoke(lease.id());
@@ -66,19 +65,20 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
     }
 
     /// Writes a key that expires after `time` if the condition holds, and otherwise revokes the
-    /// lease.
+    /// lease. Returns the revision of the write.
     @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for it.
-    private boolean write(Bytes key, Condition condition, LeaseStatus lease, Duration time) {
+    private Optional<Long> write(Bytes key, Condition condition, LeaseStatus lease, Duration time) {
         var put = Operation.put(key, Bytes.of(Utils.getHostname()), lease.id());
-        if (!client.keys().commit(Transaction.when(condition).then(put)).succeeded()) {
+        var result = client.keys().commit(Transaction.when(condition).then(put));
+        if (!result.succeeded()) {
             revoke(lease.id());
-            return false;
+            return Optional.empty();
         }
         if (lease.ttl().compareTo(time) > 0) { // The cluster may grant more than a short TTL.
             CompletableFuture.delayedExecutor(time.toNanos(), NANOSECONDS, Runnable::run)
                     .execute(() -> client.asyncLeases().revoke(lease.id()));
         }
-        return true;
+        return Optional.of(result.origin().revision());
     }
 
     /// If this fails, the lease has already expired, or is left to expire.
@@ -88,17 +88,21 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
 
     private final class Held extends AbstractSimpleLock {
         private final Bytes key;
+        private final long createRevision;
         private final long lease;
 
-        Held(LockConfiguration configuration, Bytes key, long lease) {
+        Held(LockConfiguration configuration, Bytes key, long createRevision, long lease) {
             super(configuration);
             this.key = key;
+            this.createRevision = createRevision;
             this.lease = lease;
         }
 
-        /// The key is still attached to this lease.
+        /// The key is still this lock's. An extension that seemed to fail may have changed its
+        /// lease.
         private Condition isHeld() {
-            return Condition.compare(KeyRange.of(key), Attribute.LEASE, Relation.EQUAL, lease);
+            return Condition.compare(
+                    KeyRange.of(key), Attribute.CREATE_REVISION, Relation.EQUAL, createRevision);
         }
 
         /// A task that was interrupted, as at a shutdown, still releases its lock.
@@ -118,7 +122,7 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
             var left = Duration.between(ClockProvider.now(), lockConfiguration.getUnlockTime());
             var wasHeld =
                     left.toMillis() > 0
-                            ? write(key, isHeld(), client.leases().grant(left), left)
+                            ? write(key, isHeld(), client.leases().grant(left), left).isPresent()
                             : client.keys()
                                     .commit(
                                             Transaction.when(isHeld())
@@ -138,11 +142,11 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
         protected Optional<SimpleLock> doExtend(LockConfiguration configuration) {
             var time = configuration.getLockAtMostFor();
             var next = client.leases().grant(time);
-            if (!write(key, isHeld(), next, time)) {
+            if (write(key, isHeld(), next, time).isEmpty()) {
                 return Optional.empty();
             }
             revoke(lease);
-            return Optional.of(new Held(configuration, key, next.id()));
+            return Optional.of(new Held(configuration, key, createRevision, next.id()));
         }
     }
 }

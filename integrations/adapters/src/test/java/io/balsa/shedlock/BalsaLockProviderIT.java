@@ -77,6 +77,17 @@ class BalsaLockProviderIT {
         awaitRelease("a");
     }
 
+    /// As after an extension whose response was lost.
+    @Test
+    void aLockIsReleasedAlthoughItsKeyHasAnotherLease() {
+        var lock = lock("a").orElseThrow();
+        client.keys().put("shedlock/a", "", client.leases().grant(LONG).id());
+
+        lock.unlock();
+
+        assertThat(lock("a")).isPresent();
+    }
+
     @Test
     void aLockExpires() {
         var lock = lock("a", SHORT, Duration.ZERO).orElseThrow();
