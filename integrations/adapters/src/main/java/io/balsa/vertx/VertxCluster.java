@@ -288,6 +288,10 @@ public final class VertxCluster implements ClusterManager {
             throw new VertxException("Timed out waiting to get lock " + name, true);
         }
         locks.add(held.get());
+        if (joined == null) {
+            release(held.get());
+            throw new VertxException("Left the cluster while waiting for lock " + name, true);
+        }
         return () -> release(held.get());
     }
 

@@ -34,6 +34,30 @@ class VertxClusterIT {
     }
 
     @Test
+    void aLockThatArrivesAfterItsNodeHasLeftIsReleased(@TempDir Path directory) throws Exception {
+        var options =
+                MemberOptions.standalone(directory)
+                        .with("internal.log_segment_bytes", "" + (4 << 20));
+        try (var member = EmbeddedMember.start(options)) {
+            var keys = member.client().keys();
+            var node = join(member);
+            node.sharedData()
+                    .getLock("x")
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .get(60, SECONDS);
+            var all = KeyRange.startingWith(CLUSTER);
+            var before = keys.range(all).count();
+            node.sharedData().getLockWithTimeout("x", 600_000);
+            Polling.until("it waits", () -> keys.range(all).count() > before);
+
+            node.close().toCompletionStage().toCompletableFuture().get(60, SECONDS);
+
+            Polling.until("no key is left", () -> keys.range(all).count() == 0);
+        }
+    }
+
+    @Test
     void aNodeRegistersAgainAfterLosingItsLease(@TempDir Path directory) throws Exception {
         var options =
                 MemberOptions.standalone(directory)
