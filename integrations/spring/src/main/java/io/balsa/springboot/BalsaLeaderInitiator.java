@@ -109,6 +109,24 @@ final class BalsaLeaderInitiator implements SmartLifecycle {
         }
     }
 
+    /// On another thread, so that Spring's shutdown timeout applies: a listener may be blocked, or
+    /// be the one that ends the application.
+    @Override
+    public void stop(Runnable done) {
+        var stopping =
+                new Thread(
+                        () -> {
+                            try {
+                                stop();
+                            } finally {
+                                done.run();
+                            }
+                        },
+                        "balsa-resigning");
+        stopping.setDaemon(true);
+        stopping.start();
+    }
+
     @Override
     public boolean isRunning() {
         return isRunning;

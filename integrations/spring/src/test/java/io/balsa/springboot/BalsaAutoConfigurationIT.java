@@ -26,6 +26,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.annotation.Order;
 import org.springframework.integration.leader.event.OnGrantedEvent;
 import org.springframework.integration.leader.event.OnRevokedEvent;
@@ -171,6 +172,42 @@ class BalsaAutoConfigurationIT {
                     member.client().keys().delete(KeyRange.of(leadership.lock().key()));
 
                     assertThat(stuck.revoked.get(60, SECONDS)).isFalse();
+                });
+    }
+
+    /// Its listener never returns, like one that calls `System.exit`.
+    @Configuration
+    static class Exiting {
+        private final CompletableFuture<Boolean> granted = new CompletableFuture<>();
+        private final CompletableFuture<Boolean> exit = new CompletableFuture<>();
+
+        @Bean
+        static DefaultLifecycleProcessor lifecycleProcessor() {
+            var processor = new DefaultLifecycleProcessor();
+            processor.setTimeoutPerShutdownPhase(100);
+            return processor;
+        }
+
+        @EventListener
+        void onGranted(OnGrantedEvent event) {
+            granted.complete(true);
+            exit.join();
+        }
+    }
+
+    @Test
+    void aBlockedListenerDoesNotKeepTheApplicationFromEnding() {
+        application()
+                .withUserConfiguration(Exiting.class)
+                .withPropertyValues("balsa.leader.role=exiting")
+                .run(context -> {
+                    var exiting = context.getBean(Exiting.class);
+                    exiting.granted.get(60, SECONDS);
+                    try {
+                        CompletableFuture.runAsync(context::close).get(60, SECONDS);
+                    } finally {
+                        exiting.exit.complete(true);
+                    }
                 });
     }
 
