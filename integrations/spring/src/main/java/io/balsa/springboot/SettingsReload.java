@@ -28,6 +28,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Applies changes of imported settings to the application, all or nothing, and closes their
 /// clients on shutdown. Thread-safe.
@@ -101,6 +102,12 @@ final class SettingsReload implements ApplicationListener<ContextRefreshedEvent>
             if (properties(bean).equals(preview(changes, () -> properties(bean)))) {
                 continue;
             }
+            if (!isConstructorBound(bean) && needsArguments(bean)) {
+                LOG.warn(
+                        "{} has no default constructor, so its new settings need a restart",
+                        bean.getName());
+                continue;
+            }
             var after = preview(changes, () -> newInstance(bean));
             if (isConstructorBound(bean)) {
                 LOG.warn("{} has no setters, so its new settings need a restart", bean.getName());
@@ -132,9 +139,18 @@ final class SettingsReload implements ApplicationListener<ContextRefreshedEvent>
         return bean.asBindTarget().getBindMethod() == BindMethod.VALUE_OBJECT;
     }
 
+    private Class<?> typeOf(ConfigurationPropertiesBean bean) {
+        return ClassUtils.getUserClass(context.getBean(bean.getName()));
+    }
+
+    private boolean needsArguments(ConfigurationPropertiesBean bean) {
+        return Stream.of(typeOf(bean).getDeclaredConstructors())
+                .allMatch(each -> each.getParameterCount() > 0);
+    }
+
     /// Binds as at startup, with the application's converters and validators.
     private Object newInstance(ConfigurationPropertiesBean bean) {
-        var type = ClassUtils.getUserClass(context.getBean(bean.getName()));
+        var type = typeOf(bean);
         var beans = context.getBeanFactory();
         if (isConstructorBound(bean)) {
             return ConstructorBound.from(beans, bean.getName(), type);

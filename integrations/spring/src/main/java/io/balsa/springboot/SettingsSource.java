@@ -68,7 +68,7 @@ final class SettingsSource extends EnumerablePropertySource<SettingsLocation>
             try {
                 TimeUnit.SECONDS.sleep(1);
                 watch();
-            } catch (CallFailure failure) {
+            } catch (RuntimeException failure) {
                 LOG.debug("cannot import the {} yet: {}", source, failure.getMessage());
             } catch (InterruptedException shutdown) {
                 return;

@@ -30,6 +30,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
 
@@ -106,6 +107,22 @@ class ImportedSettingsIT {
     @ConfigurationProperties("tax")
     record Tax(@DefaultValue("19") int percent) {}
 
+    static class Pool {
+        private volatile int size;
+
+        Pool(Tax tax) {
+            size = tax.percent();
+        }
+
+        public int getSize() {
+            return size;
+        }
+
+        public void setSize(int size) {
+            this.size = size;
+        }
+    }
+
     @SpringBootConfiguration
     @EnableAutoConfiguration
     @EnableConfigurationProperties({Orders.class, Shipping.class, Tax.class})
@@ -113,6 +130,12 @@ class ImportedSettingsIT {
         private final List<SettingsChangedEvent> changes = new CopyOnWriteArrayList<>();
 
         private final CountDownLatch shutdown = new CountDownLatch(1);
+
+        @Bean
+        @ConfigurationProperties("pool")
+        Pool pool(Tax tax) {
+            return new Pool(tax);
+        }
 
         @EventListener
         @Order(1)
@@ -164,6 +187,16 @@ class ImportedSettingsIT {
             assertThat(orders.max()).isEqualTo(4);
             assertThat(changes.get(0).settings()).containsEntry("orders.max", "4");
             assertThat(shop.getEnvironment().getProperty("orders.max")).isEqualTo("4");
+        }
+    }
+
+    @Test
+    void areNotHeldUpByABeanWithoutADefaultConstructor() {
+        try (var shop = run()) {
+            put("pool/size=2", "orders/max=3");
+
+            awaitChanges(shop, 1);
+            assertThat(shop.getBean(Orders.class).max()).isEqualTo(3);
         }
     }
 
