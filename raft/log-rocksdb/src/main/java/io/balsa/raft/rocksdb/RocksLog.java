@@ -25,6 +25,7 @@ import org.rocksdb.WriteBatch;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -259,7 +260,7 @@ public final class RocksLog implements LogStore {
     }
 
     @Override
-    public void close() throws IOException {
+    public void close() {
         lock.writeLock().lock();
         try {
             if (!isClosed) {
@@ -267,6 +268,8 @@ public final class RocksLog implements LogStore {
                 database.close();
                 directoryLock.close();
             }
+        } catch (IOException unlocking) {
+            throw new UncheckedIOException(unlocking);
         } finally {
             lock.writeLock().unlock();
         }
