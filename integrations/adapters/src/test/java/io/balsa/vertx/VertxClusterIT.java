@@ -15,6 +15,7 @@ import io.vertx.core.Vertx;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -22,6 +23,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// What Vert.x's own tests leave out.
 class VertxClusterIT {
     private static final String CLUSTER = "shop/";
+
+    private static EmbeddedMember start(Path directory) throws IOException {
+        return EmbeddedMember.start(
+                MemberOptions.standalone(directory)
+                        .withClientPort("127.0.0.1:0")
+                        .with("internal.log_segment_bytes", "" + (4 << 20)));
+    }
 
     private static Vertx join(EmbeddedMember member) throws Exception {
         var manager = new VertxCluster(member.client(), CLUSTER, Duration.ofSeconds(3));
@@ -35,10 +43,7 @@ class VertxClusterIT {
 
     @Test
     void aLockThatArrivesAfterItsNodeHasLeftIsReleased(@TempDir Path directory) throws Exception {
-        var options =
-                MemberOptions.standalone(directory)
-                        .with("internal.log_segment_bytes", "" + (4 << 20));
-        try (var member = EmbeddedMember.start(options)) {
+        try (var member = start(directory)) {
             var keys = member.client().keys();
             var node = join(member);
             node.sharedData()
@@ -59,10 +64,7 @@ class VertxClusterIT {
 
     @Test
     void aNodeRegistersAgainAfterLosingItsLease(@TempDir Path directory) throws Exception {
-        var options =
-                MemberOptions.standalone(directory)
-                        .with("internal.log_segment_bytes", "" + (4 << 20));
-        try (var member = EmbeddedMember.start(options)) {
+        try (var member = start(directory)) {
             var keys = member.client().keys();
             var here = join(member);
             var there = join(member);
@@ -88,11 +90,7 @@ class VertxClusterIT {
 
     @Test
     void theDocumentedExampleLeavesNoKeys(@TempDir Path directory) throws Exception {
-        var options =
-                MemberOptions.standalone(directory)
-                        .withClientPort("127.0.0.1:0")
-                        .with("internal.log_segment_bytes", "" + (4 << 20));
-        try (var member = EmbeddedMember.start(options)) {
+        try (var member = start(directory)) {
             Greeter.main(new String[] {member.endpoint().orElseThrow()});
 
             var left = member.client().keys().range(KeyRange.startingWith(CLUSTER));
@@ -103,10 +101,7 @@ class VertxClusterIT {
 
     @Test
     void aPutDoesNotReadThePreviousValue(@TempDir Path directory) throws Exception {
-        var options =
-                MemberOptions.standalone(directory)
-                        .with("internal.log_segment_bytes", "" + (4 << 20));
-        try (var member = EmbeddedMember.start(options)) {
+        try (var member = start(directory)) {
             var keys = member.client().keys();
             var node = join(member);
             var map = node.sharedData().<String, String>getAsyncMap("stock").await();
@@ -124,10 +119,7 @@ class VertxClusterIT {
     /// As after a restore, the lease is alive but has other keys.
     @Test
     void aNodeRepairsItsKeysAndIgnoresOthers(@TempDir Path directory) throws Exception {
-        var options =
-                MemberOptions.standalone(directory)
-                        .with("internal.log_segment_bytes", "" + (4 << 20));
-        try (var member = EmbeddedMember.start(options)) {
+        try (var member = start(directory)) {
             var keys = member.client().keys();
             keys.put(CLUSTER + "subscriptions/README", "not a subscription");
             keys.put(CLUSTER + "subscriptions/orders/README", "not a subscription");
