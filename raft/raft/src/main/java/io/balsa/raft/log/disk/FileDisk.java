@@ -22,6 +22,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -291,11 +292,17 @@ public final class FileDisk implements Disk {
     }
 
     /// Deletes a directory recursively, if it exists. Not durable before [#sync] of its parent.
+    ///
+    /// If `directory` is a symbolic link, its target is emptied. Links inside it are not followed.
     public static void deleteDirectory(Path directory) throws IOException {
         if (Files.isDirectory(directory)) {
             try (var files = Files.list(directory)) {
                 for (var file : files.toList()) {
-                    deleteDirectory(file);
+                    if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+                        deleteDirectory(file);
+                    } else {
+                        Files.deleteIfExists(file);
+                    }
                 }
             }
         }

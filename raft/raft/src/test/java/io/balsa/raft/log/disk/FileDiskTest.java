@@ -44,6 +44,17 @@ class FileDiskTest {
     }
 
     @Test
+    void deletesALinkInADirectoryWithoutItsTarget(@TempDir Path outside) throws IOException {
+        var backup = Files.createFile(outside.resolve("backup"));
+        Files.createSymbolicLink(temporary.resolve("a").resolve("backups"), outside);
+
+        FileDisk.deleteDirectory(temporary.resolve("a"));
+
+        assertThat(temporary).isEmptyDirectory();
+        assertThat(backup).exists();
+    }
+
+    @Test
     void usesAPreallocatedFile() throws IOException {
         var bytes = 2 << 20;
         disk.prepare(bytes, 0);
