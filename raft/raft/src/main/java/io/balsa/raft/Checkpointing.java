@@ -15,8 +15,8 @@ public interface Checkpointing extends OnDisk {
     void open(Path directory) throws Exception;
 
     /// Creates `directory` with the current state. This call blocks commands, so it should make
-    /// hard links where it can. Its files must be writable, so that they can be synced. Empty
-    /// directories are not kept.
+    /// hard links where it can. Its files must be writable, so that they can be synced. A
+    /// checkpoint with a symbolic link is rejected.
     void checkpoint(Path directory) throws Exception;
 
     /// Closes what [#open] has opened, before the directory is replaced and when the replica stops.

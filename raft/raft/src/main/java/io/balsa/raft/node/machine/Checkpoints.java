@@ -1,5 +1,6 @@
 package io.balsa.raft.node.machine;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
@@ -26,6 +27,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -69,6 +71,7 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
     private static final int DIGEST_BYTES = 20;
     private static final Pattern BLOB = Pattern.compile("[0-9a-f]{40}");
     private static final String PARTIAL = ".partial";
+    private static final String PLACEHOLDER = ".balsa-empty";
     private static final Logger LOG = LoggerFactory.getLogger(Checkpointing.class);
 
     private final Checkpointing machine;
@@ -175,6 +178,9 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
                 throw new IOException("invalid path in a checkpoint: " + item.path);
             }
             Files.createDirectories(target.getParent());
+            if (target.endsWith(PLACEHOLDER)) {
+                continue;
+            }
             if (immutable.contains(item)) {
                 FileDisk.link(target, pathOf(item.blob.name()));
                 known.put(item.path, item.blob);
@@ -235,10 +241,7 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
 
         @Override
         public void writeTo(OutputStream content) throws IOException {
-            List<Path> files;
-            try (var all = Files.walk(checkpoint)) {
-                files = all.filter(Files::isRegularFile).sorted().toList();
-            }
+            var files = filesBelow(checkpoint);
             FileDisk.createDirectory(blobs.toAbsolutePath());
             var out = new DataOutputStream(content);
             out.writeByte(VERSION);
@@ -289,6 +292,24 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
                 LOG.warn("cannot delete {}: {}", checkpoint, failure.toString());
             }
         }
+    }
+
+    /// Puts a placeholder into each empty directory, because a snapshot lists only files.
+    private static List<Path> filesBelow(Path path) throws IOException {
+        var kind = Files.readAttributes(path, BasicFileAttributes.class, NOFOLLOW_LINKS);
+        if (kind.isRegularFile()) {
+            return List.of(path);
+        } else if (!kind.isDirectory()) {
+            throw new IOException(
+                    path + " is neither a regular file nor a directory: use a hard link or a copy");
+        }
+        var files = new ArrayList<Path>();
+        try (var children = Files.list(path)) {
+            for (var child : children.sorted().toList()) {
+                files.addAll(filesBelow(child));
+            }
+        }
+        return files.isEmpty() ? List.of(Files.createFile(path.resolve(PLACEHOLDER))) : files;
     }
 
     /// The blob's name is durable after the next sync of the directory.
