@@ -10,6 +10,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import io.balsa.raft.Checkpointing;
 import io.balsa.raft.StateView;
 import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.disk.FileStatus;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.machine.Machine.StorageFault;
 import io.balsa.raft.spi.StateFiles;
@@ -23,6 +24,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -156,7 +158,7 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
         close();
         try {
             populate(items, Set.copyOf(immutable));
-        } catch (IOException failure) {
+        } catch (IOException | UncheckedIOException failure) {
             throw new StorageFault("cannot fill " + state, failure);
         }
         machine.open(state);
@@ -165,7 +167,7 @@ final class Checkpoints implements StateFiles.Owner, StateFiles {
 
     private void populate(List<Item> items, Set<Item> immutable) throws IOException {
         known.clear();
-        if (mustQuarantine && Files.exists(state)) {
+        if (mustQuarantine && FileStatus.exists(state)) {
             moveToQuarantine();
         }
         mustQuarantine = false;

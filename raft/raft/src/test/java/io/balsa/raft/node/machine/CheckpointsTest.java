@@ -2,6 +2,7 @@ package io.balsa.raft.node.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.raft.Checkpointing;
 
@@ -57,6 +58,16 @@ class CheckpointsTest {
         var state = storeAndRestore(root -> Files.createFile(root.resolve("lock")));
 
         assertThat(state.resolve("lock")).isEmptyFile();
+    }
+
+    @Test
+    void keepsAStateToQuarantineThatItCannotLookAt() throws IOException {
+        var loop = Files.createSymbolicLink(data.resolve("state"), data.resolve("state"));
+        var checkpoints = new Checkpoints(new Creating(root -> {}), data);
+        checkpoints.quarantineState();
+
+        assertThatThrownBy(checkpoints::openEmpty).isInstanceOf(Machine.StorageFault.class);
+        assertThat(loop).isSymbolicLink();
     }
 
     @ParameterizedTest
