@@ -120,8 +120,12 @@ final class HealthAssessment {
     static ClusterHealth withPendingPromotions(ClusterHealth verdict, RaftState state) {
         var all = new ArrayList<>(verdict.getProblemsList());
         for (var member : verdict.getMembersList()) {
-            if (member.getState() == State.UP
-                    && state.membership().promotable().contains(MemberId.of(member.getId()))) {
+            var id = MemberId.of(member.getId());
+            // A follower has the entry that promotes it before it has the leader's next verdict.
+            var isPending =
+                    state.membership().promotable().contains(id)
+                            || (!member.getVoter() && state.membership().isVoter(id));
+            if (member.getState() == State.UP && isPending) {
                 all.add(
                         Problem.newBuilder()
                                 .setKind(Kind.MEMBER_LAGGING)

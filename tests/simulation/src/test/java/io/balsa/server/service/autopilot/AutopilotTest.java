@@ -140,9 +140,9 @@ class AutopilotTest {
                     .containsExactly("Member 4 does not count toward the quorum yet.");
         }
 
-        awaitVoters(3);
-        members.advance(Duration.ofSeconds(2));
-        assertThat(wiped.running().member().health().verdict().getProblemsList()).isEmpty();
+        var health = wiped.running().member().health();
+        members.runUntil(() -> health.verdict().getStatus() == ClusterHealth.Status.HEALTHY);
+        assertThat(health.verdict().getFailuresTolerated()).isOne();
     }
 
     @Test
