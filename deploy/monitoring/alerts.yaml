@@ -28,7 +28,7 @@ groups:
         annotations:
           summary: Cluster {{ $labels.job }} rejects puts for lack of space.
       - alert: BalsaDiverged
-        expr: max by (namespace, job) (balsa_health_problems{kind="members_diverged"}) > 0
+        expr: max by (namespace, job) (balsa_health_problems{kind=~"members_diverged|separate_clusters"}) > 0
         labels: {severity: critical}
         annotations:
           summary: Members of cluster {{ $labels.job }} have diverged.

@@ -78,7 +78,8 @@ final class HealthAssessment {
     /// Call it once.
     ///
     /// @param whyNoLeader replaces the usual remedy for that, unless it is empty
-    ClusterHealth verdict(String whyNoLeader) {
+    /// @param isSeparate whether this is a sole member whose configured peers serve another cluster
+    ClusterHealth verdict(String whyNoLeader, boolean isSeparate) {
         var knownRemedy = whyNoLeader.isEmpty() ? null : sentence(whyNoLeader) + ".";
         verdict.setComputedBy(state.member().value()).setTerm(state.term());
         if (state.logTrust() == LogTrust.ISOLATED) {
@@ -88,18 +89,26 @@ final class HealthAssessment {
         } else if (!ClusterView.isMember(state)) {
             addNonMember(knownRemedy);
         } else {
-            return verdictOfCluster(knownRemedy);
+            return verdictOfCluster(knownRemedy, isSeparate);
         }
         return verdict.setStatus(Status.UNAVAILABLE).addAllProblems(problems).build();
     }
 
-    private ClusterHealth verdictOfCluster(@Nullable String knownRemedy) {
+    private ClusterHealth verdictOfCluster(@Nullable String knownRemedy, boolean isSeparate) {
         var leader = view.hasLeader() ? state.leader() : null;
         if (leader == null) {
             addNoLeader(knownRemedy);
         } else {
             verdict.setLeader(leader.value())
                     .setFailuresTolerated(Math.max(0, spareVoters(State.UP::equals)));
+        }
+        if (isSeparate) {
+            add(
+                    Kind.SEPARATE_CLUSTERS,
+                    state.member(),
+                    "is alone in its cluster, and its configured peers serve another one",
+                    "Each restore and each cluster.force_new creates a cluster. Keep one, stop the"
+                            + " members of the others, move their data away, and let them join it.");
         }
         members.forEach(this::checkState);
         view.reports().forEach(this::checkReport);

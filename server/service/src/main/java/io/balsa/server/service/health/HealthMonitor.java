@@ -74,6 +74,7 @@ public final class HealthMonitor {
     private volatile long fsyncP99Micros;
     private volatile long fsyncTotalMicros;
     private volatile String whyNoLeader = "";
+    private volatile boolean isSeparate;
     private volatile List<String> droppedEntries = List.of();
     private volatile boolean isMeasuring;
 
@@ -139,9 +140,11 @@ public final class HealthMonitor {
     /// Sets what this member's supervisor knows.
     ///
     /// @param whyNoLeader with the remedy; empty if it does not know
+    /// @param isSeparate whether this is a sole member whose configured peers serve another cluster
     /// @param droppedEntries the files that hold committed entries which a leader has overwritten
-    public void setFindings(String whyNoLeader, List<String> droppedEntries) {
+    public void setFindings(String whyNoLeader, boolean isSeparate, List<String> droppedEntries) {
         this.whyNoLeader = whyNoLeader;
+        this.isSeparate = isSeparate;
         this.droppedEntries = droppedEntries;
     }
 
@@ -221,7 +224,7 @@ public final class HealthMonitor {
 
     private ClusterHealth assess(ClusterView view) {
         return new HealthAssessment(view, store, usage, runtime.wallClock().instant())
-                .verdict(whyNoLeader);
+                .verdict(whyNoLeader, isSeparate);
     }
 
     private void poll() {

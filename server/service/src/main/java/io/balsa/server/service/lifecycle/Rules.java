@@ -572,7 +572,20 @@ record Rules(Intent intent, Survey survey) {
                             ? ""
                             : MAJORITY_OR_FORCE);
         }
-        return step != null ? step : new Resume(committed, problem(member, committed));
+        var isSeparate = isSeparate(member, survey.responses());
+        return step != null ? step : new Resume(committed, problem(member, committed), isSeparate);
+    }
+
+    /// Whether a sole member has met a cluster that serves and will not yield to its own, as after
+    /// a restore on every machine. Only an operator can tell which of them to keep.
+    private static boolean isSeparate(Running member, List<JoinResponse> others) {
+        var own = member.description();
+        return own.getMembersCount() == 1
+                && others.stream()
+                        .filter(other -> other.getLeaderId() != 0)
+                        .map(JoinResponse::getCluster)
+                        .anyMatch(id ->
+                                id != own.getCluster() && !own.getPredecessorsList().contains(id));
     }
 
     /// Of two histories, the one with a leader or with a majority of the voters goes on.
@@ -631,6 +644,8 @@ record Rules(Intent intent, Survey survey) {
             return new LinkedHashSet<>(intent.contacts()); // These say who still belongs.
         } else if (!member.hasAsked() || !hasLeader(state)) {
             return others(member.identity(), state.membership());
+        } else if (isSeparate(member, survey.responses()) || isSeparate(member, survey.earlier())) {
+            return new LinkedHashSet<>(intent.contacts());
         }
         var silent = new LinkedHashSet<Address>();
         state.followers()
@@ -809,7 +824,12 @@ record Rules(Intent intent, Survey survey) {
         ///
         /// @param committed what any leader must have
         /// @param problem what keeps it from serving; empty if nothing is known
-        record Resume(EntryId committed, String problem) implements Decision {}
+        /// @param isSeparate whether it is a sole member whose contacts serve another cluster
+        record Resume(EntryId committed, String problem, boolean isSeparate) implements Decision {
+            Resume(EntryId committed, String problem) {
+                this(committed, problem, false);
+            }
+        }
 
         /// Raise an alarm until an operator has seen `reason`, and decide again.
         record ReportLoss(long member, String reason) implements Decision {}

@@ -12,7 +12,6 @@ import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.snapshot.SnapshotStore;
-import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.Identity;
@@ -360,7 +359,7 @@ public final class Supervisor {
                 case Decision.Assemble(var plan) -> assemble(plan);
                 case Wait(var reason) -> pause(reason);
                 case Refuse(var reason) -> throw new Refusal(reason);
-                case Resume(var committed, var why) -> resume(committed, why, survey);
+                case Resume decision -> resume(decision, survey);
                 case Decision.ReportLoss(var other, var reason) -> {
                     LOG.error("{}", reason);
                     requireNonNull(running).log.reportLoss(other, reason);
@@ -557,9 +556,9 @@ public final class Supervisor {
             return state.leaderContactAgeNanos() < intent.electionNanos();
         }
 
-        private void resume(EntryId committed, String why, Survey survey) {
+        private void resume(Resume decision, Survey survey) {
             var running = requireNonNull(member);
-            running.member.node().trigger().requireEntry(committed);
+            running.member.node().trigger().requireEntry(decision.committed());
             if (!survey.mayConflict(running.describe(0), running.member.node().state().term())) {
                 // Its revision files were cut back to its snapshot, and may have had the last copy.
                 var known = running.log.lastCommitted(survey.committedEntries(running.identity));
@@ -569,11 +568,13 @@ public final class Supervisor {
             if (!hasAsked) {
                 running.member.leadIfAlone();
             } else {
-                problem = PrintableText.of(why);
+                problem = PrintableText.of(decision.problem());
                 log(LOG::warn);
             }
             hasAsked = true;
-            running.member.health().setFindings(problem, running.log.dropped());
+            running.member
+                    .health()
+                    .setFindings(problem, decision.isSeparate(), running.log.dropped());
             decideAfter(WATCH_NANOS);
         }
 

@@ -76,6 +76,27 @@ class RemediesTest {
         assertThat(deployment.others).allMatch(old -> old.refusal().contains("forced or restored"));
     }
 
+    /// A restore on every machine, as etcd needs it, has the same result.
+    @ParameterizedTest
+    @EnumSource
+    void membersThatWereAllForcedReportSeparateClustersUntilOneRemains(Way way) throws Exception {
+        var deployment = new Deployment(members, way, History.THREE);
+        deployment.crash();
+
+        for (var member : deployment.all()) {
+            member.forceNewCluster();
+            members.advance(A_WHILE);
+        }
+
+        for (var member : deployment.all()) {
+            assertThat(http.get(member, "/cluster/health"))
+                    .contains("DEGRADED", "SEPARATE_CLUSTERS");
+        }
+        deployment.others.forEach(SimulatedServer::crash);
+        members.advance(A_WHILE);
+        assertThat(http.get(deployment.first, "/cluster/health")).contains("HEALTHY");
+    }
+
     /// The member that has all writes is reachable, but slower to campaign.
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
