@@ -71,7 +71,9 @@ public final class RestoredDirectory {
             return summary[0];
         } catch (DirectoryNotEmptyException occupied) {
             throw new StartException(
-                    "%s is not empty: choose a new directory with node.data_dir".formatted(target),
+                    ("%s is not empty: stop its member and move its data away, or choose a new"
+                                    + " directory with --data-dir")
+                            .formatted(target),
                     occupied);
         } catch (UncheckedIOException failure) {
             throw failure.getCause();

@@ -40,8 +40,9 @@ final class StartExceptions {
         if (failure instanceof FileSystemException broken) {
             var why = reason(broken);
             return new StartException(
-                    ("cannot use the data directory %s: %s (%s); make it writable, or choose"
-                                    + " another with node.data_dir")
+                    ("cannot use the data directory %s: %s (%s); make it and all its files"
+                                    + " writable for this user, or choose another with"
+                                    + " node.data_dir")
                             .formatted(directory, why, broken.getFile()),
                     failure);
         }

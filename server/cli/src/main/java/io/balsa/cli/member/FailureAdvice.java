@@ -47,7 +47,7 @@ public final class FailureAdvice {
         return CommandLineFailure.unreachable("no member responded. " + String.join("; ", reasons))
                 .hint(
                         "Are they running? Start three with 'balsa demo', or select"
-                                + " others with --endpoints.");
+                                + " others with --endpoints. If they use TLS, pass --tls-dir.");
     }
 
     /// The failure when none of the members that responded belongs to a cluster, so waiting would

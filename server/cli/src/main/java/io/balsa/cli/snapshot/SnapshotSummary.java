@@ -10,6 +10,7 @@ import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -81,6 +82,8 @@ public record SnapshotSummary(long revision, long keys, int leases, long bytes, 
         var why =
                 switch (failure) {
                     case NoSuchFileException missing -> "no such file: " + missing.getFile();
+                    case AccessDeniedException denied when denied.getReason() == null ->
+                            "permission denied: " + denied.getFile();
                     case FileSystemException broken ->
                             broken.getReason() == null
                                     ? broken.getClass().getSimpleName()

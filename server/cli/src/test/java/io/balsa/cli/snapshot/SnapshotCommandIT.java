@@ -141,7 +141,7 @@ class SnapshotCommandIT {
         assertThat(again.err()).contains("exists: choose another name");
         assertThat(again.exitCode()).isEqualTo(ExitCode.USAGE);
         var into = CliRunner.run("restore", file, "--data-dir", full.toString());
-        assertThat(into.err()).contains("is not empty");
+        assertThat(into.err()).contains("is not empty", "move its data away");
         var missing = CliRunner.run("snapshot", "status", directory.resolve("no").toString());
         assertThat(missing.err()).contains("no such file: ");
         assertThat(full).isDirectoryContaining(path -> path.endsWith("precious"));
