@@ -82,6 +82,8 @@ install_into() {
 make_debian_package() {
   install_into debian
   install -D -m 644 "$name/config.toml.example" debian/etc/balsa/config.toml
+  # As in the unit, so that `balsa restore --config` writes where the service reads.
+  sed -i 's|^# data_dir =$|data_dir = "/var/lib/balsa"|' debian/etc/balsa/config.toml
   install -D -m 644 "$deploy/systemd/balsa.default" debian/etc/default/balsa
   install -D -m 644 -t debian/usr/lib/systemd/system "$deploy/systemd/balsa.service"
   mkdir debian/usr/bin

@@ -170,8 +170,7 @@ try_installed() {
   [ "$(chroot "$root" stat -c '%U %a' /var/lib/balsa)" = 'balsa 700' ] \
     || fail 'others can read the data'
   [ -s "$root/opt/balsa/lib/serve.aot" ] || fail 'the installation built no AOT cache'
-  try_member "$root" balsa:balsa /usr/bin/balsa --config /etc/balsa/config.toml \
-    --data-dir /var/lib/balsa
+  try_member "$root" balsa:balsa /usr/bin/balsa --config /etc/balsa/config.toml
   chroot "$root" dpkg --remove balsa
   [ ! -e "$root/opt/balsa" ] || fail 'files remain in /opt/balsa'
   [ -e "$root/etc/balsa/config.toml" ] || fail 'the configuration is gone'
