@@ -108,7 +108,7 @@ final class HealthAssessment {
                     state.member(),
                     "is alone in its cluster, and its configured peers serve another one",
                     "Each restore and each cluster.force_new creates a cluster. Keep one, stop the"
-                            + " members of the others, move their data away, and let them join it.");
+                            + " others, move their data away, and let their members join it.");
         }
         members.forEach(this::checkState);
         view.reports().forEach(this::checkReport);
