@@ -1755,7 +1755,9 @@ meth public abstract void purge(long)
 CLSS public final io.balsa.raft.micrometer.HostMeters
 cons public init(io.balsa.raft.RaftHost<?>,io.micrometer.core.instrument.Tags)
 intf io.micrometer.core.instrument.binder.MeterBinder
+intf java.lang.AutoCloseable
 meth public void bindTo(io.micrometer.core.instrument.MeterRegistry)
+meth public void close()
 supr java.lang.Object
 
 CLSS public final io.balsa.raft.micrometer.RaftMeters
