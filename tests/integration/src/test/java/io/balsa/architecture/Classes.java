@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.toSet;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 
 import java.util.Set;
 
@@ -13,7 +12,7 @@ import java.util.Set;
 final class Classes {
     static final JavaClasses BALSA =
             new ClassFileImporter()
-                    .withImportOption(new ImportOption.DoNotIncludeTests())
+                    .withImportOption(location -> !location.contains("/test-classes/"))
                     .withImportOption(location -> !location.contains("-tests.jar"))
                     .withImportOption(location -> !location.contains("/deploy/shaded-"))
                     .importPackages("io.balsa");
