@@ -591,8 +591,9 @@ public final class SimulatedServer implements FaultTarget {
     /// Older copies may be electing a leader just as this member compares histories with them. It
     /// must then stop, and says why when it is started again.
     private boolean isOverruled(@Nullable Throwable failure) {
+        var termAtStart = requireNonNull(life).leadersTerm;
         return cluster.expectsRefusals()
-                && requireNonNull(life).leadersTerm != leadersTerm()
+                && (termAtStart == 0 || termAtStart != leadersTerm())
                 && String.valueOf(failure).contains("committed entries are never truncated");
     }
 
