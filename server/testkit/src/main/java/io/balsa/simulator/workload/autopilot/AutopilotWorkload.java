@@ -135,7 +135,10 @@ public final class AutopilotWorkload implements Workload {
         var isForming = cluster.ledger().lastIndex() == 0;
         // Its acknowledgement may complete the first commit. The others are not yet proven then,
         // and an empty member cannot tell that from the loss of a majority.
-        var mayCommit = cluster.leader() != null && mayHaveEntries(machine);
+        var hasCommitted =
+                cluster.members().stream()
+                        .anyMatch(each -> each.isUp() && each.state().commitIndex() > 1);
+        var mayCommit = (hasCommitted || cluster.leader() != null) && mayHaveEntries(machine);
         var isPossible =
                 isForming
                         ? !hasLostWhileForming && !mayCommit && fleet.initial().size() > 2
