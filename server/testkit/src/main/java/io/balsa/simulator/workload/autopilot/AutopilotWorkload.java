@@ -62,7 +62,7 @@ public final class AutopilotWorkload implements Workload {
         context.checking(onlyOne);
         var early =
                 Stream.concat(fleet.spares().stream(), fleet.twins().stream())
-                        .filter(_ -> context.oneIn(5));
+                        .filter(_ -> context.oneIn(5) && mayStartSpares());
         for (var machine : Stream.concat(fleet.initial().stream(), early).toList()) {
             later(300, machine::switchOn);
         }
@@ -135,10 +135,7 @@ public final class AutopilotWorkload implements Workload {
         var isForming = cluster.ledger().lastIndex() == 0;
         // Its acknowledgement may complete the first commit. The others are not yet proven then,
         // and an empty member cannot tell that from the loss of a majority.
-        var hasCommitted =
-                cluster.members().stream()
-                        .anyMatch(each -> each.isUp() && each.state().commitIndex() > 1);
-        var mayCommit = (hasCommitted || cluster.leader() != null) && mayHaveEntries(machine);
+        var mayCommit = (hasFormed() || cluster.leader() != null) && mayHaveEntries(machine);
         var isPossible =
                 isForming
                         ? !hasLostWhileForming && !mayCommit && fleet.initial().size() > 2
@@ -156,6 +153,16 @@ public final class AutopilotWorkload implements Workload {
                         machine.wipe();
                     });
         }
+    }
+
+    private boolean hasFormed() {
+        return !cluster.memberships().entries().isEmpty();
+    }
+
+    /// With `--expect 1`, two machines that DNS does not show to each other yet would each found a
+    /// cluster.
+    private boolean mayStartSpares() {
+        return fleet.initial().size() > 1 || hasFormed();
     }
 
     private boolean mayHaveEntries(SimulatedServer machine) {
@@ -181,7 +188,7 @@ public final class AutopilotWorkload implements Workload {
 
     private void scale() {
         var spares = fleet.spares();
-        if (spares.stream().anyMatch(SimulatedServer::isSwitchedOff)) {
+        if (mayStartSpares() && spares.stream().anyMatch(SimulatedServer::isSwitchedOff)) {
             spares.forEach(SimulatedServer::switchOn);
         } else if (fleet.initial().size() > 2
                 && fleet.initial().getFirst().config().autopilot().removesDeadMembers()
