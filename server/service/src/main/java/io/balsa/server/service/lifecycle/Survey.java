@@ -65,7 +65,8 @@ record Survey(
             long timeoutNanos,
             Predicate<JoinResponse> suffices,
             Consumer<Survey> next) {
-        var isDone = new CompletableFuture<Boolean>();
+        // With the call that suffices, which another one to the same address may replace below.
+        var end = new CompletableFuture<Map<String, CompletableFuture<JoinResponse>>>();
         var calls = new ConcurrentSkipListMap<String, CompletableFuture<JoinResponse>>();
         var ends = new ArrayList<CompletableFuture<?>>();
         for (var name : ask.addresses()) {
@@ -75,20 +76,25 @@ record Survey(
                             .thenCompose(resolved -> {
                                 calls.remove(name.toString());
                                 calls.putAll(resolved);
-                                for (var call : resolved.values()) {
+                                resolved.forEach((address, call) -> {
                                     var _ =
                                             call.thenApply(response ->
                                                     suffices.test(response)
-                                                            && isDone.complete(true));
-                                }
+                                                            && end.complete(Map.of(address, call)));
+                                });
                                 return allEnded(resolved.values());
                             }));
         }
-        var _ = allEnded(ends).thenApply(isDone::complete);
+        var _ = allEnded(ends).thenApply(_ -> end.complete(Map.of()));
         var _ =
-                clock.completeOnTimeout(isDone, false, timeoutNanos)
-                        .thenRunAsync(
-                                () -> next.accept(of(ask.request().getAction(), calls)), clock);
+                clock.completeOnTimeout(end, Map.of(), timeoutNanos)
+                        .thenAcceptAsync(
+                                sufficient -> {
+                                    var all = new TreeMap<>(calls);
+                                    all.putAll(sufficient);
+                                    next.accept(of(ask.request().getAction(), all));
+                                },
+                                clock);
     }
 
     private static CompletableFuture<Boolean> allEnded(

@@ -2,7 +2,10 @@ package io.balsa.server.service.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.balsa.raft.model.EntryId;
+import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinResponse;
@@ -10,38 +13,63 @@ import io.balsa.wire.v1.JoinResponse;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /// Which of two clusters prevails, and when two histories may conflict.
 class SurveyTest {
+    /// Runs what is due on another thread, at once. Its time stands still.
+    private static final class PromptScheduler implements Scheduler {
+        @Override
+        public long nanoTime() {
+            return 0;
+        }
+
+        @Override
+        public Timer schedule(Runnable task, long delayNanos) {
+            if (delayNanos == 0) {
+                CompletableFuture.runAsync(task, Thread::startVirtualThread).join();
+            }
+            return () -> {};
+        }
+    }
+
     /// A member's first steps run on the thread that starts it, and must end before the next one.
     @Test
     void isNeverHandledWithinTheStepThatTakesIt() {
-        var prompt =
-                new Scheduler() {
-                    @Override
-                    public long nanoTime() {
-                        return 0;
-                    }
-
-                    @Override
-                    public Timer schedule(Runnable task, long delayNanos) {
-                        CompletableFuture.runAsync(task, Thread::startVirtualThread).join();
-                        return () -> {};
-                    }
-                };
         var handler = new CompletableFuture<Thread>();
         var ask = new Rules.Decision.Ask(List.of(), JoinRequest.getDefaultInstance());
 
         Survey.take(
                 (_, _) -> new CompletableFuture<>(),
                 ask,
-                prompt,
+                new PromptScheduler(),
                 0,
                 _ -> false,
                 _ -> handler.complete(Thread.currentThread()));
 
         assertThat(handler.join()).isNotSameAs(Thread.currentThread());
+    }
+
+    @Test
+    void hasTheResponseThatEndsItThoughTwoNamesLeadToThatAddress() {
+        var names = List.of(Address.parse("all:1"), Address.parse("a:1"));
+        var calls = names.stream().map(_ -> new CompletableFuture<JoinResponse>()).toList();
+        var survey = new CompletableFuture<Survey>();
+        Survey.take(
+                (name, _) ->
+                        completedFuture(
+                                new TreeMap<>(Map.of("a:1", calls.get(names.indexOf(name))))),
+                new Rules.Decision.Ask(names, JoinRequest.getDefaultInstance()),
+                new PromptScheduler(),
+                1,
+                _ -> true,
+                survey::complete);
+
+        calls.getFirst().complete(JoinResponse.getDefaultInstance());
+
+        assertThat(survey.join().responses()).hasSize(1);
     }
 
     @Test
