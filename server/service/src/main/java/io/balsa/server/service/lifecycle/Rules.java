@@ -523,7 +523,10 @@ record Rules(Intent intent, Survey survey) {
     private Decision ofRunning(Running member) {
         var self = member.identity();
         var state = member.state();
-        var committed = survey.committed(self, member.description());
+        var isObsolete =
+                Stream.concat(survey.responses().stream(), survey.earlier().stream())
+                        .anyMatch(other -> hasRemovedSoleVoter(other, member));
+        var committed = isObsolete ? Ballot.UNKNOWN : survey.committed(self, member.description());
         if (survey.action() == Action.ADD) {
             return survey.responses().stream()
                     .<Decision>map(added ->
@@ -572,8 +575,13 @@ record Rules(Intent intent, Survey survey) {
                             ? ""
                             : MAJORITY_OR_FORCE);
         }
-        var isSeparate = isSeparate(member, survey.responses());
-        return step != null ? step : new Resume(committed, problem(member, committed), isSeparate);
+        var problem =
+                isObsolete
+                        ? "this member was removed, and joins again once its cluster has a leader"
+                        : problem(member, committed);
+        return step != null
+                ? step
+                : new Resume(committed, problem, isSeparate(member, survey.responses()));
     }
 
     /// Whether a sole member has met a cluster that serves and will not yield to its own, as after
@@ -667,6 +675,7 @@ record Rules(Intent intent, Survey survey) {
         var isSuperseded =
                 other.getCluster() == self.cluster()
                         ? hasOutgrown(other, leads, member.state())
+                                || (hasRemovedSoleVoter(other, member) && !rejoins(member))
                         : !own.getPredecessorsList().contains(other.getCluster())
                                 && leads
                                 && other.getMembersList().stream().anyMatch(isListedIn(own));
@@ -683,8 +692,15 @@ record Rules(Intent intent, Survey survey) {
                         Survey.addresses(other).toList(),
                         isSucceeded
                                 ? "was forced or restored from this member's cluster"
-                                : "has a leader and lists this member, whose data has another"
-                                        + " history");
+                                : "knows this member, whose data has another history");
+    }
+
+    /// The member is then an older copy, which would elect itself.
+    private static boolean hasRemovedSoleVoter(JoinResponse other, Running member) {
+        var self = member.identity();
+        return other.getCluster() == self.cluster()
+                && other.getIsCallerRemoved()
+                && member.state().membership().voters().equals(Set.of(self.member()));
     }
 
     /// A sole voter has every membership that its cluster has ever committed.

@@ -81,7 +81,7 @@ final class Deployment {
         put(0, KEYS / 2);
         switch (history) {
             case ALONE, THREE, GROWN -> {}
-            case SHRUNK -> shrink();
+            case SHRUNK -> others.forEach(this::remove);
             case FORCED -> {
                 crash();
                 first.forceNewCluster();
@@ -170,15 +170,11 @@ final class Deployment {
         }
     }
 
-    private void shrink() {
-        for (var next : others) {
-            members.advance(Duration.ofSeconds(3));
-            cluster()
-                    .memberRemove(
-                            MemberRemoveRequest.newBuilder().setID(next.id().value()).build());
-            members.advance(Duration.ofSeconds(1));
-            next.switchOff();
-        }
+    void remove(SimulatedServer member) {
+        members.advance(Duration.ofSeconds(3));
+        cluster().memberRemove(MemberRemoveRequest.newBuilder().setID(member.id().value()).build());
+        members.advance(Duration.ofSeconds(1));
+        member.switchOff();
     }
 
     private ClusterGrpc.ClusterBlockingStub cluster() {

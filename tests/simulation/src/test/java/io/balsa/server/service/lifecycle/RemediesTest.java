@@ -97,6 +97,33 @@ class RemediesTest {
         assertThat(http.get(deployment.first, "/cluster/health")).contains("HEALTHY");
     }
 
+    /// Its cluster has no leader that could add it again at once.
+    @ParameterizedTest
+    @EnumSource
+    void anOlderCopyOfASoleVoterNeverLeadsOnceItKnowsOfItsRemoval(Way way) throws Exception {
+        var deployment = new Deployment(members, way, History.GROWN);
+        var first = deployment.first;
+        deployment.remove(first);
+        deployment.others.getFirst().crash();
+        members.advance(A_WHILE);
+        deployment.olderCopy.run();
+        first.configure(deployment.settings(1, 3, History.GROWN));
+
+        first.switchOn();
+        var end = members.now().plus(A_WHILE);
+        members.runUntil(() ->
+                members.now().compareTo(end) > 0
+                        || (first.isUp() && first.state().leader() != null));
+
+        assertThat(members.now()).isGreaterThan(end);
+        deployment.others.getFirst().start();
+        if (way == Way.DISCOVERY) {
+            assertServesAll(deployment, first);
+        } else {
+            assertThat(first.refusal()).contains("superseded");
+        }
+    }
+
     /// The member that has all writes is reachable, but slower to campaign.
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
