@@ -204,6 +204,7 @@ public final class SimulatedCluster {
                 && membership.isVoter(leader.id())
                 && members.stream()
                         .filter(member -> membership.members().contains(member.id()))
+                        .filter(member -> !member.isUp() || member.group().equals(leader.group()))
                         .allMatch(member -> member.follows(leader));
     }
 
