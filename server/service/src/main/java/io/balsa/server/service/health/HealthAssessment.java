@@ -108,7 +108,8 @@ final class HealthAssessment {
                     state.member(),
                     "is alone in its cluster, and its configured peers serve another one",
                     "Each restore and each cluster.force_new creates a cluster. Keep one, stop the"
-                            + " others, move their data away, and let their members join it.");
+                            + " others, move their data away, and let their members join it. Writes"
+                            + " to the others are lost, unless 'balsa data salvage' saves them.");
         }
         members.forEach(this::checkState);
         view.reports().forEach(this::checkReport);
