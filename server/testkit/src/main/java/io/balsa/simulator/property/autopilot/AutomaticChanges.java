@@ -31,11 +31,15 @@ public final class AutomaticChanges {
     private @Nullable Long clusterId;
     private Membership before = Membership.NONE;
 
+    /// When a leader last had no change in progress. A hanging disk can hold one up for long.
+    private long settledAt;
+
     /// The first start of a member.
     record Start(SimulatedServer machine, long nanos) {}
 
     /// @param start null if it has never started
-    /// @param silentNanosAgo when it last did not respond to the leader, or there was no leader
+    /// @param silentNanosAgo how long before its removal began it last did not respond to the
+    ///   leader, or there was no leader
     /// @param mayHaveSuccessor whether another process may have asked for its name or address
     record Departure(
             MemberId member,
@@ -64,6 +68,9 @@ public final class AutomaticChanges {
     private void poll() {
         var now = cluster.world().now();
         var leader = cluster.leader();
+        if (leader != null && leader.state().membership().equals(before)) {
+            settledAt = now;
+        }
         for (var id : cluster.memberships().latest().members()) {
             var follower = leader == null ? null : leader.state().followers().get(id);
             var isLeader = leader != null && leader.id().equals(id);
@@ -94,8 +101,8 @@ public final class AutomaticChanges {
                         || !start.machine.id().equals(id)
                         || !cluster.ledger().store().members().containsKey(id)
                         || cluster.members().stream().anyMatch(each -> isTwin(each, start.machine));
-        return new Departure(
-                id, start, cluster.world().now() - silentAt.getOrDefault(id, 0L), mayHaveSuccessor);
+        var silentNanosAgo = settledAt - silentAt.getOrDefault(id, 0L);
+        return new Departure(id, start, silentNanosAgo, mayHaveSuccessor);
     }
 
     private static boolean isTwin(SimulatedServer one, SimulatedServer other) {

@@ -9,8 +9,8 @@ import io.balsa.simulator.property.Property;
 /// its successor, or as dead while there are more than the minimum.
 public record RemovalsAreJustified(AutomaticChanges history, AutopilotSettings settings)
         implements Property {
-    /// How long a removal may take to commit while there is a leader.
-    private static final long COMMIT_NANOS = SECONDS.toNanos(2);
+    /// How long a removal may take to begin while there is a leader.
+    private static final long DELAY_NANOS = SECONDS.toNanos(2);
 
     @Override
     public void check() {
@@ -32,7 +32,7 @@ public record RemovalsAreJustified(AutomaticChanges history, AutopilotSettings s
     private String violation(AutomaticChanges.Change change, AutomaticChanges.Departure departure) {
         if (change.departures().size() > 1) {
             return "together with another";
-        } else if (departure.silentNanosAgo() > COMMIT_NANOS) {
+        } else if (departure.silentNanosAgo() > DELAY_NANOS) {
             return "although it responded";
         } else if (departure.mayHaveSuccessor() || !change.before().isVoter(departure.member())) {
             history.cluster().world().count("autopilot: a member is replaced");
