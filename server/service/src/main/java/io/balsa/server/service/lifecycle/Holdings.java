@@ -37,7 +37,7 @@ sealed interface Holdings {
     /// A running member.
     ///
     /// @param description what it tells others about itself
-    /// @param hasAsked whether it has asked the others since it started
+    /// @param hasAsked whether it has compared its history with the others in this term
     /// @param wasInContact whether it has had a leader for a while, up to now or to its removal
     /// @param reported the members whose conflicting histories it has raised an alarm for
     record Running(

@@ -274,6 +274,9 @@ public final class Supervisor {
         /// Of its committed entry when it last asked. A later one may belong to another history.
         private long askedTerm;
 
+        /// The latest whose leader has shown its history. A follower asks until its own has.
+        private long comparedTerm;
+
         private int looksInContact;
         private int recordedVersion = KvStore.FIRST_VERSION;
 
@@ -547,7 +550,16 @@ public final class Supervisor {
                 looksInContact = hasLeader(state) ? looksInContact + 1 : 0;
             }
             var isInContact = looksInContact >= LOOKS_IN_CONTACT;
-            var isCurrent = hasAsked && askedTerm == running.files.committed().term();
+            comparedTerm =
+                    survey.from(running.identity.cluster())
+                            .filter(Survey::leads)
+                            .mapToLong(leader -> leader.getCommitted().getTerm())
+                            .reduce(comparedTerm, Math::max);
+            var isCurrent =
+                    hasAsked
+                            && askedTerm == running.files.committed().term()
+                            && (state.member().equals(state.leader())
+                                    || comparedTerm >= state.term());
             return new Running(
                     running.identity, state, running.describe(0), isCurrent, isInContact, reported);
         }

@@ -149,6 +149,33 @@ class RemediesTest {
         assertThat(new StoreClient(others, lagging).get("key", 0)).isEqualTo("v49");
     }
 
+    /// It has purged the entries in which the logs differ, so Raft does not notice.
+    @Test
+    void aFollowerWithAnotherHistoryStopsThoughItsFirstRequestsToTheLeaderAreLost() {
+        members.cluster().expectRefusals();
+        var servers = members.three();
+        var intact = members.leader(servers);
+        var others = members.followers(servers);
+        members.advance(Duration.ofSeconds(1));
+        var copies = others.stream().map(SimulatedServer::copyData).toList();
+        IntStream.range(0, 50).forEach(i -> new StoreClient(members, intact).put("key", "v" + i));
+        var trigger = intact.running().member().node().trigger();
+        trigger.purge(members.await(trigger.snapshot()).index());
+        members.advance(Duration.ofSeconds(2));
+        others.forEach(SimulatedServer::crash);
+        members.advance(A_WHILE);
+        members.cluster().cutJoinRequests((from, to) -> from.equals(intact) || to.equals(intact));
+        copies.forEach(Runnable::run);
+        others.forEach(SimulatedServer::start);
+        members.advance(A_WHILE);
+        assertThat(intact.state().leader()).isNotNull().isNotEqualTo(intact.id());
+
+        members.cluster().cutJoinRequests((_, _) -> false);
+        members.advance(A_WHILE);
+
+        assertThat(intact.refusal()).contains("writes are lost");
+    }
+
     /// A damaged member does not respond between its repair and its start.
     @Test
     void aMemberThatHasShownItsCommittedEntryStillCountsWhileItIsSilent() throws Exception {
