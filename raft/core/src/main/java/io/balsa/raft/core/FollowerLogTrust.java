@@ -21,9 +21,14 @@ final class FollowerLogTrust {
     /// Sends [Message.Proven] to a follower that holds everything that was committed at its first
     /// response, once a quorum has confirmed that this member was still the leader then. Resends it
     /// with each heartbeat. Returns whether to send a heartbeat now to get a fresh response.
+    ///
+    /// An unproven leader proves nobody. So a group with a proven member has committed, and until
+    /// then a member that loses its disk can begin again.
     boolean prove(MemberId member, Progress follower, boolean withHeartbeat) {
         var unproven = follower.unproven();
-        if (!unproven.hasCaughtUp() || !unproven.isConfirmedBy(followers.stampOfQuorum())) {
+        if (!unproven.hasCaughtUp()
+                || !unproven.isConfirmedBy(followers.stampOfQuorum())
+                || state.ballot().unproven()) {
             return false;
         }
         var isFirst = !unproven.isNotified();
