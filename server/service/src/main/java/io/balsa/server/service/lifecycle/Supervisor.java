@@ -581,7 +581,11 @@ public final class Supervisor {
                 running.member.leadIfAlone();
             } else {
                 problem = PrintableText.of(decision.problem());
-                log(LOG::warn);
+                // The initial members of a cluster never start at the same moment.
+                var isNew =
+                        Rules.isBlank(running.member.node().state())
+                                && decision.committed().index() <= 1;
+                log(isNew ? LOG::info : LOG::warn);
             }
             hasAsked = true;
             running.member
