@@ -16,6 +16,7 @@ import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RequestOp;
 import io.balsa.wire.v1.Reason;
+import io.grpc.Status;
 
 import java.util.List;
 
@@ -93,18 +94,25 @@ public final class AlarmWorkload implements Workload {
     private void recover() {
         Runnable retry = () -> operator.startAfter(context.drawNanos(RETRY_MILLIS), this::recover);
         Runnable probe = () -> put("probe", 1, this::onRecovered, retry);
-        deleteAll(() -> compact(() -> setAlarm(false, probe, retry)), retry);
+        deleteAll(() -> compact(() -> setAlarm(false, probe, retry), retry), retry);
     }
 
-    /// Deleted values count towards the quota until they are compacted. The probe shows whether
-    /// that has succeeded.
-    private void compact(Runnable then) {
+    /// Deleted values count towards the quota until they are compacted. The probe cannot show that:
+    /// it succeeds while a learner with a smaller quota still declines its promotion.
+    private void compact(Runnable onSuccess, Runnable onFailure) {
         if (!hasSmallQuota) {
-            then.run();
+            onSuccess.run();
             return;
         }
         var request = CompactionRequest.newBuilder().setRevision(context.ledger().revision());
-        context.call(operator, KVGrpc.getCompactMethod(), request.build(), (_, _) -> then.run());
+        context.call(
+                operator,
+                KVGrpc.getCompactMethod(),
+                request.build(),
+                (_, status) -> {
+                    var isCompacted = status.isOk() || status.getCode() == Status.Code.OUT_OF_RANGE;
+                    (isCompacted ? onSuccess : onFailure).run();
+                });
     }
 
     private void onRecovered() {
