@@ -2,6 +2,7 @@ package io.balsa.server;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
@@ -24,11 +25,17 @@ class LargestEntryIT {
         var settings = members.settingsOfThree();
         settings.get(0).put("limits.request_bytes_max", "" + 32 * MIB);
         var servers = members.startAll(settings);
+        assertThatThrownBy(() -> put(servers.get(1), 3 * MIB)).hasMessageContaining("too large");
 
         put(servers.get(0), 17 * MIB);
 
-        servers.forEach(server -> put(server, 1));
-        assertThatThrownBy(() -> put(servers.get(1), 3 * MIB)).hasMessageContaining("too large");
+        // No request can show it: a member whose disk takes long for this entry steps aside.
+        var index = servers.get(0).state().lastEntry().index();
+        for (var server : servers) {
+            TestCluster.await(() -> server.state().log().durableIndex() >= index);
+            TestCluster.await(() -> server.state().appliedIndex() >= index);
+            assertThat(server.failure()).isNotDone();
+        }
     }
 
     private void put(Server server, int bytes) {
