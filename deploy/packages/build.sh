@@ -93,7 +93,7 @@ make_debian_package() {
   (cd debian && find opt usr -type f | sort | xargs md5sum >DEBIAN/md5sums)
   # In Debian's order, a version with a tilde precedes the release. The size includes the caches of `train`.
   sed "s/@version@/${version/-/\~}/; s/@architecture@/$architecture/
-    s/@size@/$(find debian/opt -type f -printf '%s\n' | awk '{ sum += $1 } END { print int(sum / 1024) + 160 * 1024 }')/" \
+    s/@size@/$(find debian/opt -type f -printf '%s\n' | awk '{ sum += $1 } END { print int(sum / 1024) + 180 * 1024 }')/" \
     "$deploy/packages/debian/control" >debian/DEBIAN/control
   find debian -exec touch --no-dereference --date "@$SOURCE_DATE_EPOCH" {} +
   dpkg-deb --root-owner-group -Zxz --build debian "$out/balsa_${version}_$architecture.deb" >/dev/null
