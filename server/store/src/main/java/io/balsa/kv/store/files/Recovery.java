@@ -4,6 +4,7 @@ import static io.balsa.kv.store.files.FileName.FINISHED;
 import static io.balsa.kv.store.files.FileName.RECEIVED;
 import static io.balsa.kv.store.files.FileName.TAIL;
 
+import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.DiskFile;
 
@@ -97,7 +98,10 @@ final class Recovery {
         if (gap == null) {
             return;
         }
-        var name = torn.endingAt(Math.min(torn.last(), gap.last()));
+        var name = torn.endingAt(Math.min(lastRevision(torn), gap.last()));
+        if (name.last() < Math.max(name.first(), gap.first())) {
+            return;
+        }
         missing.remove(gap);
         if (gap.first() < name.first()) {
             missing.add(gap.endingAt(name.first() - 1));
@@ -109,6 +113,25 @@ final class Recovery {
         obsolete.remove(torn.toString());
         chosen.removeIf(candidate -> candidate.nameOnDisk.equals(torn.toString()));
         chosen.add(new Candidate(name, torn.toString(), null, true));
+    }
+
+    /// A tail has a block table if a crash came just before its renaming. It then ends with its
+    /// last record: under a longer name, it would claim that the later revisions have no changes.
+    private long lastRevision(FileName name) {
+        if (name.isTail()) {
+            try (var file = disk.open(name.toString())) {
+                var finished = name.endingAt(Long.MAX_VALUE - 1);
+                var scan = new FileScan(file, finished, ValueAddress.startOf(name.first()));
+                for (var span = scan.next(); span != null; span = scan.next()) {
+                    if (span.range().end().revision() > finished.last()) {
+                        return span.range().start().revision() - 1;
+                    }
+                }
+            } catch (IOException _) {
+                // Damage is no reason to fail.
+            }
+        }
+        return name.last();
     }
 
     /// The complete, intact revisions at the start of a file, up to the checkpoint; null if there
