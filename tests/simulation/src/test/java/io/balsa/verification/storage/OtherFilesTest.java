@@ -30,14 +30,16 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 
 /// A damaged file is rebuilt from copies that are faulty themselves.
 class OtherFilesTest {
-    private static final StoreOptions OPTIONS = StoreOptions.DEFAULT.withFileBytes(500_000);
+    private static final StoreOptions OPTIONS = StoreOptions.DEFAULT.withFileBytes(4_000_000);
     private static final int VALUE_BYTES = 10_000;
 
     private final SimulatedDisk disk = new SimulatedDisk(new SplittableRandom(1));
@@ -49,7 +51,7 @@ class OtherFilesTest {
     @BeforeEach
     void damage() throws IOException {
         var original = new KvStore(disk, OPTIONS);
-        for (var i = 1; i <= 60; i++) {
+        for (var i = 1; i <= 410; i++) {
             var value = Bytes.of("x".repeat(VALUE_BYTES));
             var put = new Operation.Put(Bytes.of("key-" + i), value, false);
             var command = new Command.Execute(put, null, WorkLimits.NONE);
@@ -113,6 +115,40 @@ class OtherFilesTest {
         }
 
         assertThat(reads.size()).isBetween(2, 20);
+    }
+
+    /// Such a file is read from its start, and is larger than the cache of blocks.
+    @Test
+    void aRepairWaitsOnceForEachBlockOfAFileWithoutATable() throws IOException {
+        try (var own = disk.grow(file);
+                var cut = copy.grow(file)) {
+            own.append(readCopy(own.size(), 3_500_000));
+            cut.truncate(cut.size() - 1);
+        }
+        var manifest = file + " " + copy.open(file).size() + "\n";
+        var answers = new ArrayDeque<Runnable>();
+        var other =
+                new OtherFiles((name, position, bytes) ->
+                        CompletableFuture.supplyAsync(
+                                () ->
+                                        name.equals(file)
+                                                ? readCopy(position, bytes)
+                                                : StandardCharsets.UTF_8.encode(manifest),
+                                answers::add));
+        assertThatIOException().isThrownBy(() -> store.upkeep().scrub(1_000));
+
+        try (var rebuild = requireNonNull(store.upkeep().rebuild(file, List.of(other)))) {
+            for (var waits = 0; waits < 100 && store.upkeep().isDamaged(); waits++) {
+                try {
+                    var _ = rebuild.advance(Integer.MAX_VALUE);
+                } catch (OtherFiles.Pending _) {
+                    answers.forEach(Runnable::run);
+                    answers.clear();
+                }
+            }
+        }
+
+        assertThat(store.upkeep().isDamaged()).isFalse();
     }
 
     private ByteBuffer readCopy(long position, int bytes) {

@@ -93,6 +93,11 @@ final class FileScan {
                 : new Span(new Range(start, record.after()), record);
     }
 
+    /// Whether a new scan can begin in the middle of the file.
+    boolean hasTable() {
+        return hasTable;
+    }
+
     /// Where the last record ends.
     long position() {
         return position;

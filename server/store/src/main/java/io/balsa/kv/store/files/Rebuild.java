@@ -112,7 +112,7 @@ public final class Rebuild implements Closeable {
                 return new Span(new Range(start(), start()), null);
             }
             try {
-                if (scan == null || (span != null && isFarBehind(span))) {
+                if (scan == null || (scan.hasTable() && span != null && isFarBehind(span))) {
                     scan = new FileScan(file, name, cursor);
                     span = null;
                 }
@@ -132,9 +132,7 @@ public final class Rebuild implements Closeable {
 
         /// Whether another file has been used since, so that the table finds the place faster.
         private boolean isFarBehind(Span last) {
-            return !name.isTail()
-                    && last.range().end().isBefore(cursor)
-                    && !file.equals(damaged.content());
+            return last.range().end().isBefore(cursor) && !file.equals(damaged.content());
         }
     }
 
