@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.files.Checkpoint;
 import io.balsa.kv.store.files.RevisionFiles;
+import io.balsa.kv.store.files.Upkeep;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvLimits.WorkLimits;
@@ -101,6 +103,34 @@ class ReceivedFilesTest {
 
             assertThat(requireNonNull(overwrite.previous()).value()).isEqualTo(Bytes.of("v4"));
         }
+    }
+
+    @Test
+    void aKeptFileRepairsTheOneThatHasItsRevisionsAgain() throws Exception {
+        var replica = withFilesEndingAt(PUTS);
+        Upkeep.keepBeyond(Checkpoint.NONE, replica.disk);
+        replica.revertTo(new Replica(LOG, 0));
+        replica.applyThrough(PUTS);
+        replica.store.files().open(EntryId.NONE, InputStream.nullInputStream()).close();
+
+        repair(replica, replica.disk.list().get(1), new Replica(LOG, 0));
+
+        assertThat(replica.content()).isEqualTo(withFilesEndingAt(PUTS).content());
+    }
+
+    @Test
+    void aKeptFileOfALostHistoryYieldsToTheFilesOfAnyMember() throws Exception {
+        var lost = new Replica(LOG.subList(1, PUTS), 0);
+        lost.applyThrough(PUTS - 1);
+        lost.checkpoint();
+        Upkeep.keepBeyond(Checkpoint.NONE, lost.disk);
+        var replica = withFilesEndingAt(10, PUTS);
+        replica.disk.delete(replica.disk.list().getLast());
+        replica.restart();
+
+        assertThat(replica.repair(lost, withFilesEndingAt(PUTS))).isEmpty();
+
+        assertThat(replica.content()).isEqualTo(withFilesEndingAt(PUTS).content());
     }
 
     @Test

@@ -210,6 +210,13 @@ final class Replica {
         restore();
     }
 
+    /// Starts again with its own files, and the checkpoint of an `earlier` self.
+    void revertTo(Replica earlier) throws IOException {
+        snapshot = earlier.snapshot;
+        snapshotIndex = earlier.snapshotIndex;
+        restart();
+    }
+
     /// Starts again after a power failure.
     void restart() throws IOException {
         disk.cutPower();

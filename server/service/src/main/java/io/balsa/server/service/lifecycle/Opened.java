@@ -114,7 +114,7 @@ final class Opened {
 
     private boolean hasValues() throws IOException {
         return storage.revisions().list().stream()
-                .anyMatch(name -> name.matches(".*\\.(rev|received|tail)"));
+                .anyMatch(name -> name.matches(".*\\.(rev|received|kept|tail)"));
     }
 
     private Stopped damaged(Identity identity, Kind kind, String what) throws IOException {
@@ -163,6 +163,7 @@ final class Opened {
         close();
         if (damage.kind() != Kind.REPLAYABLE) {
             keepValues();
+            Upkeep.keepBeyond(checkpoint(), storage.revisions());
         }
         var repaired = open(true);
         repaired.repairs().forEach(LOG::warn);
@@ -180,6 +181,17 @@ final class Opened {
     void keepValues() throws IOException {
         if (!MemberStores.hasIntactSnapshot(storage.snapshots())) {
             Upkeep.keepWithoutCheckpoint(storage.revisions());
+        }
+    }
+
+    /// The stores must be closed.
+    private Checkpoint checkpoint() throws IOException {
+        if (!MemberStores.hasIntactSnapshot(storage.snapshots())) {
+            return Checkpoint.NONE;
+        }
+        try (var snapshots = DiskSnapshots.open(storage.snapshots());
+                var latest = requireNonNull(snapshots.open())) {
+            return StateRestoration.checkpointOf(latest.stream());
         }
     }
 
@@ -224,15 +236,7 @@ final class Opened {
     /// rest. This must precede [#open], which replaces a missing log and may so hide the damage.
     private void keepLaterRevisions() throws IOException {
         close();
-        Checkpoint checkpoint;
-        try (var snapshots = DiskSnapshots.open(storage.snapshots());
-                var latest = snapshots.open()) {
-            checkpoint =
-                    latest == null
-                            ? Checkpoint.NONE
-                            : StateRestoration.checkpointOf(latest.stream());
-        }
-        for (var name : checkpoint.filesBeyond(storage.revisions())) {
+        for (var name : checkpoint().filesBeyond(storage.revisions())) {
             if (!storage.recovery().exists(name)) {
                 copyToRecovery(name);
             }

@@ -3,8 +3,8 @@ package io.balsa.kv.store.files;
 import io.balsa.raft.log.disk.Disk;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// What a durable snapshot needs from the revision files.
 ///
@@ -17,14 +17,15 @@ public record Checkpoint(long revision, long compactedRevision) {
     /// An empty store, which needs nothing.
     public static final Checkpoint NONE = new Checkpoint(FIRST_CHANGE - 1, -1);
 
-    /// The files that may have later revisions, which a start cuts off.
+    /// The files that may have later revisions, which a start cuts off or does not use.
     public List<String> filesBeyond(Disk disk) throws IOException {
-        return Stream.concat(
-                        FileName.list(disk, FileName.FINISHED).stream(),
-                        FileName.list(disk, FileName.TAIL).stream())
-                .filter(name -> name.last() > revision)
-                .map(FileName::toString)
-                .toList();
+        var names = new ArrayList<String>();
+        for (var suffix : List.of(FileName.FINISHED, FileName.TAIL, FileName.KEPT)) {
+            FileName.list(disk, suffix).stream()
+                    .filter(name -> name.last() > revision)
+                    .forEach(name -> names.add(name.with(suffix)));
+        }
+        return names;
     }
 
     /// Whether a file has all that this checkpoint needs of its revisions.

@@ -33,6 +33,10 @@ record FileName(long first, long last, long cleanedAt) {
     /// A file of a finished transfer that is not in use yet.
     static final String RECEIVED = ".received";
 
+    /// A file with revisions that a lost log cannot replay. It may lack its block table, and is
+    /// never in use again: only repairs read it.
+    static final String KEPT = ".kept";
+
     /// The unfinished output of a [Rebuild].
     static final String REPAIRING = ".repairing";
 

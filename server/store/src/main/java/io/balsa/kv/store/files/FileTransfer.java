@@ -49,7 +49,7 @@ final class FileTransfer implements StateFiles {
     private final RevisionFiles files;
     private final Disk disk;
 
-    /// Whether the directory may have files of a transfer. Guarded by the directory lock.
+    /// Whether the directory may have received or kept files. Guarded by the directory lock.
     private boolean hasReceived = true;
 
     FileTransfer(RevisionFiles files) {
@@ -305,15 +305,15 @@ final class FileTransfer implements StateFiles {
         return files.list().stream().filter(RevisionFile::isDamaged).toList();
     }
 
-    /// Deletes the received files that a checkpoint has made unnecessary. Requires the directory
-    /// lock.
+    /// Deletes the received and kept files that a checkpoint has made unnecessary. Requires the
+    /// directory lock.
     void deleteUnnecessary() throws IOException {
         if (!hasReceived || !damaged().isEmpty()) {
             return;
         }
         var checkpoint = files.checkpoint();
         var isAnyLeft = false;
-        for (var suffix : List.of(RECEIVED, RECEIVING)) {
+        for (var suffix : List.of(RECEIVED, RECEIVING, FileName.KEPT)) {
             for (var name : FileName.list(disk, suffix)) {
                 if (checkpoint.canUse(name) && name.last() <= checkpoint.revision()) {
                     disk.delete(name.with(suffix));

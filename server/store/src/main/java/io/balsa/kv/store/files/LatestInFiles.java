@@ -37,10 +37,11 @@ public final class LatestInFiles implements Closeable {
     /// @param withReceived whether to include those that wait for a snapshot. They may be far ahead
     ///   of its log, or its own if it has lost its snapshot
     public void add(Disk disk, boolean withReceived) throws IOException {
-        for (var suffix :
-                withReceived
-                        ? List.of(FileName.FINISHED, FileName.RECEIVED, FileName.TAIL)
-                        : List.of(FileName.FINISHED, FileName.TAIL)) {
+        var suffixes = new ArrayList<>(List.of(FileName.FINISHED, FileName.KEPT, FileName.TAIL));
+        if (withReceived) {
+            suffixes.add(FileName.RECEIVED);
+        }
+        for (var suffix : suffixes) {
             for (var name : FileName.list(disk, suffix)) {
                 opened.add(disk.open(name.with(suffix)));
                 add(opened.getLast(), name);

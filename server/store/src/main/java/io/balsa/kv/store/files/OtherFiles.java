@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -66,6 +66,9 @@ public final class OtherFiles {
         }
     }
 
+    /// Files with different suffixes may have the same `name`.
+    record Listed(FileName name, DiskFile content) {}
+
     private record Block(String file, long position) {}
 
     public OtherFiles(Reader reader) {
@@ -111,7 +114,7 @@ public final class OtherFiles {
     }
 
     private static @Nullable FileName parse(String file) {
-        return Stream.of(FileName.FINISHED, FileName.RECEIVED, FileName.TAIL)
+        return Stream.of(FileName.FINISHED, FileName.RECEIVED, FileName.KEPT, FileName.TAIL)
                 .flatMap(suffix -> Stream.ofNullable(FileName.parse(file, suffix)))
                 .findAny()
                 .orElse(null);
@@ -139,7 +142,7 @@ public final class OtherFiles {
     }
 
     /// The files that have any of these revisions.
-    Map<FileName, DiskFile> overlapping(FileName range) throws IOException {
+    List<Listed> overlapping(FileName range) throws IOException {
         var text = new StringBuilder();
         for (var isFull = true; isFull; ) {
             if (text.length() >= MANIFEST_BYTES_MAX) {
@@ -150,19 +153,20 @@ public final class OtherFiles {
             isFull = content.remaining() == BLOCK_BYTES_MAX;
             text.append(ISO_8859_1.decode(content));
         }
-        var files = new TreeMap<FileName, DiskFile>(FileName.ORDER);
+        var files = new ArrayList<Listed>();
         for (var line : text.toString().lines().toList()) {
             var fields = line.split(" ", -1);
             var name = parse(fields[0]);
             var hasNumber = fields.length == 2 && fields[1].matches("\\d{1,18}");
             if (hasNumber && name != null) {
-                files.put(name, new File(fields[0], Long.parseLong(fields[1])));
+                files.add(new Listed(name, new File(fields[0], Long.parseLong(fields[1]))));
             } else if (hasNumber && fields[0].equals(APPLIED)) {
                 applied = Long.parseLong(fields[1]);
             } else {
                 throw new IOException("its list of files has changed");
             }
         }
+        files.sort(Comparator.comparing(Listed::name, FileName.ORDER));
         return files;
     }
 

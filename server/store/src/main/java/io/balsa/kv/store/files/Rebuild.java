@@ -39,6 +39,9 @@ public final class Rebuild implements Closeable {
     private final List<Source> sources = new ArrayList<>();
     private final Deque<OtherFiles> unlisted;
 
+    /// They come last, because the end of a kept file may belong to a history that was lost.
+    private final List<Source> kept = new ArrayList<>();
+
     private ValueAddress cursor;
     private long cleanedAt;
     private boolean isReplaced;
@@ -189,9 +192,10 @@ public final class Rebuild implements Closeable {
         var before = sources.size();
         while (sources.size() == before && !unlisted.isEmpty()) {
             try {
-                unlisted.getFirst()
-                        .overlapping(name)
-                        .forEach((each, file) -> sources.add(new Source(each, file)));
+                for (var listed : unlisted.getFirst().overlapping(name)) {
+                    var isKept = listed.content().name().endsWith(FileName.KEPT);
+                    (isKept ? kept : sources).add(new Source(listed.name(), listed.content()));
+                }
                 appliedMin = Math.min(appliedMin, unlisted.getFirst().applied());
             } catch (Pending pending) {
                 throw pending;
@@ -199,6 +203,10 @@ public final class Rebuild implements Closeable {
                 problems.add(String.valueOf(failure.getMessage()));
             }
             unlisted.removeFirst();
+        }
+        if (unlisted.isEmpty()) {
+            sources.addAll(kept);
+            kept.clear();
         }
         return sources.size() > before;
     }

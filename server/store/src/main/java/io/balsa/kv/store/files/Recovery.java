@@ -1,6 +1,7 @@
 package io.balsa.kv.store.files;
 
 import static io.balsa.kv.store.files.FileName.FINISHED;
+import static io.balsa.kv.store.files.FileName.KEPT;
 import static io.balsa.kv.store.files.FileName.RECEIVED;
 import static io.balsa.kv.store.files.FileName.TAIL;
 
@@ -201,20 +202,33 @@ final class Recovery {
         }
     }
 
-    /// See [Upkeep#keepWithoutCheckpoint]. Can be repeated after a crash.
-    static void keepAsReceived(Disk disk) throws IOException {
-        for (var name : FileName.list(disk, TAIL)) {
-            var scan = Scan.of(disk, name, Long.MAX_VALUE);
-            // Finishing a damaged one would cut off the intact records after the damage.
-            if (scan.lastRevision >= name.first() && scan.table.end() == scan.fileBytes) {
-                var writer = new RevisionWriter(disk, name, TAIL, scan.table);
-                var file = RevisionFile.growing(name.endingAt(scan.lastRevision), writer);
-                file.finish();
-                file.close();
+    /// See [Upkeep#keepBeyond]. Can be repeated after a crash.
+    static void keepBeyond(Checkpoint checkpoint, Disk disk) throws IOException {
+        for (var name : FileName.list(disk, FINISHED)) {
+            if (name.last() > checkpoint.revision()) {
+                disk.rename(name.toString(), name.with(KEPT));
             }
         }
-        for (var name : FileName.list(disk, FINISHED)) {
-            disk.rename(name.toString(), name.with(RECEIVED));
+        for (var name : FileName.list(disk, TAIL)) {
+            var last = lastRecord(new TolerantDisk(disk), name);
+            if (last > checkpoint.revision()) {
+                try (var file = disk.grow(name.toString())) {
+                    file.sync();
+                }
+                disk.rename(name.toString(), name.endingAt(last).with(KEPT));
+            }
+        }
+    }
+
+    /// The revision of the last readable one; 0 if there is none.
+    private static long lastRecord(Disk disk, FileName name) throws IOException {
+        try (var file = disk.open(name.toString())) {
+            var scan = new FileScan(file, name, ValueAddress.startOf(name.first()));
+            var revision = 0L;
+            for (var record = scan.nextRecord(); record != null; record = scan.nextRecord()) {
+                revision = record.revision();
+            }
+            return revision;
         }
     }
 

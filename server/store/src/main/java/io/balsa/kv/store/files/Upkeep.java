@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /// The background work on the revision files, in steps that the caller paces. Each step blocks on
 /// the disk, but none delays a command. Call the steps from one thread; [#statistics] is
@@ -84,7 +85,17 @@ public final class Upkeep implements Closeable {
     /// Keeps the files of a stopped member that has lost its checkpoint, as if they had been
     /// received. A start from an older one would delete those that are cleaned further.
     public static void keepWithoutCheckpoint(Disk disk) throws IOException {
-        Recovery.keepAsReceived(disk);
+        for (var name : FileName.list(disk, FileName.FINISHED)) {
+            disk.rename(name.toString(), name.with(FileName.RECEIVED));
+        }
+        keepBeyond(Checkpoint.NONE, disk);
+    }
+
+    /// Keeps the files that the start of a member would cut back to the checkpoint, although it has
+    /// no log to replay them. They serve the repairs of all members, its own too, and are deleted
+    /// once a later checkpoint covers them and no file is damaged. Needs no disk space.
+    public static void keepBeyond(Checkpoint checkpoint, Disk disk) throws IOException {
+        Recovery.keepBeyond(checkpoint, disk);
     }
 
     /// The size at which a file is finished.
@@ -239,7 +250,9 @@ public final class Upkeep implements Closeable {
                     files.endTail();
                     files.sync();
                 }
-                return new Rebuild(files, file, others);
+                var own =
+                        Stream.of(OtherFiles.on(files.disk)); // For its files that are not in use.
+                return new Rebuild(files, file, Stream.concat(others.stream(), own).toList());
             }
         }
         return null;

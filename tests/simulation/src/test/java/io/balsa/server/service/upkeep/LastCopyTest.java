@@ -2,6 +2,7 @@ package io.balsa.server.service.upkeep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.model.MembershipChange.AddVoters;
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;
@@ -9,14 +10,17 @@ import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A member that starts with damaged revision files deletes none that may be the last copy.
+/// A member that starts with damaged files deletes no revision file that may be the last copy.
 class LastCopyTest {
     private static final int KEYS = 200;
     private static final Map<String, String> SMALL_FILES =
@@ -101,14 +105,75 @@ class LastCopyTest {
         awaitRecovery(first);
     }
 
+    /// Its checkpoint is in the middle of a file, finished files follow, and its tail is torn.
+    @ParameterizedTest
+    @CsvSource({".log, true, 30", ".log, false, 1", "ballot, true, 1", ".snapshot, true, 1"})
+    void theRevisionsThatALostLogCannotReplayRepairTheOthers(
+            String lost, boolean isMissing, int crashPoints) throws IOException {
+        var servers = members.three(SMALL_FILES);
+        var last = members.followers(servers).getFirst();
+        var others = servers.stream().filter(each -> !each.equals(last)).toList();
+        fill(servers, 0, KEYS / 2);
+        fill(others, KEYS / 2, KEYS);
+        last.running().replica().upkeep().sync();
+        servers.forEach(members::stopWithoutTransfer);
+        servers.forEach(each -> each.disk().powerOn());
+        for (var other : others) {
+            delete(other.storeDisk(), "");
+        }
+        try (var tail = last.storeDisk().grow(files(last.storeDisk(), ".tail").getFirst())) {
+            tail.append(ByteBuffer.allocate(1));
+            tail.sync();
+        }
+        if (isMissing) {
+            delete(last.disk(), lost);
+        } else {
+            last.disk().flipBit(files(last.disk(), lost).getFirst(), 8 * 5_000);
+        }
+        var copies = servers.stream().map(SimulatedServer::copyData).toList();
+
+        for (var operations = 0; operations < crashPoints; operations++) {
+            servers.forEach(SimulatedServer::crash);
+            copies.forEach(Runnable::run);
+            others.forEach(SimulatedServer::start);
+            members.awaitLeader(others.getFirst());
+            last.start();
+            last.disk().losePowerAfter(operations, last::crash);
+            members.advance(Duration.ofSeconds(1));
+            last.disk().cancelPowerFailure();
+            last.start();
+            members.await(last::isUp);
+
+            members.await(() ->
+                    others.stream()
+                            .noneMatch(each -> each.running().replica().upkeep().isDamaged()));
+            assertHasAllValues(others.getFirst());
+        }
+        members.advance(Duration.ofSeconds(20));
+        assertHasAllValues(last);
+        members.await(last.running().member().node().trigger().snapshot());
+        members.advance(Duration.ofSeconds(2));
+        assertThat(files(last.storeDisk(), ".kept")).isEmpty();
+    }
+
+    private static void delete(Disk disk, String suffix) throws IOException {
+        for (var name : files(disk, suffix)) {
+            disk.delete(name);
+        }
+    }
+
     private static String value(int key) {
         return "%04d".formatted(key).repeat(500);
     }
 
-    /// Afterwards the revision files have the only copy of most values: the log is purged.
     private void fill(List<SimulatedServer> servers) {
+        fill(servers, 0, KEYS);
+    }
+
+    /// Afterwards the revision files have the only copy of most values: the log is purged.
+    private void fill(List<SimulatedServer> servers, int first, int end) {
         var client = new StoreClient(members, servers.getFirst());
-        for (var key = 0; key < KEYS; key++) {
+        for (var key = first; key < end; key++) {
             client.put("key-" + key, value(key));
         }
         members.advance(Duration.ofSeconds(1));
@@ -122,11 +187,19 @@ class LastCopyTest {
         if (!server.isUp()) {
             server.disk().powerOn();
         }
-        return server.storeDisk().list().stream().filter(name -> name.endsWith(".rev")).toList();
+        return files(server.storeDisk(), ".rev");
+    }
+
+    private static List<String> files(Disk disk, String suffix) throws IOException {
+        return disk.list().stream().filter(name -> name.endsWith(suffix)).toList();
     }
 
     private void awaitRecovery(SimulatedServer server) {
         members.await(() -> server.running().member().upkeep().progress().repairedFiles() > 0);
+        assertHasAllValues(server);
+    }
+
+    private void assertHasAllValues(SimulatedServer server) {
         var client = new StoreClient(members, server);
         for (var key = 0; key < KEYS; key++) {
             assertThat(client.get("key-" + key, 0)).isEqualTo(value(key));
