@@ -105,6 +105,19 @@ class ReceivedFilesTest {
         }
     }
 
+    /// As after the loss of its latest delta.
+    @Test
+    void aStartFromAnOlderCheckpointKeepsWhatIsCleanedFurther() throws Exception {
+        var replica = rewriting(41);
+
+        replica.revertTo(rewriting(40));
+        replica.applyThrough(41);
+        replica.checkpoint();
+
+        assertThat(replica.repair()).isEmpty();
+        assertThat(replica.content()).isEqualTo(rewriting(41).content());
+    }
+
     @Test
     void aKeptFileRepairsTheOneThatHasItsRevisionsAgain() throws Exception {
         var replica = withFilesEndingAt(PUTS);

@@ -34,6 +34,9 @@ final class Recovery {
     private final List<FileName> missing = new ArrayList<>();
     private final Set<String> obsolete = new LinkedHashSet<>();
 
+    /// The checkpoint that they were cleaned for is lost. They wait for a later one.
+    private final List<FileName> cleanedFurther = new ArrayList<>();
+
     /// @param name the revisions that it can be used for
     /// @param table of its usable records if it must be cut after them, otherwise null
     private record Candidate(
@@ -61,7 +64,9 @@ final class Recovery {
                     !checkpoint.canUse(name)
                             ? null
                             : isCut ? cut(name, torn) : new Candidate(name, name.toString());
-            if (candidate == null || candidate.name.isCoveredBy(received)) {
+            if (name.cleanedAt() > Math.max(0, checkpoint.compactedRevision())) {
+                cleanedFurther.add(name);
+            } else if (candidate == null || candidate.name.isCoveredBy(received)) {
                 obsolete.add(name.toString());
             } else {
                 candidates.add(candidate);
@@ -249,6 +254,9 @@ final class Recovery {
     List<RevisionFile> apply() throws IOException {
         for (var name : obsolete) {
             disk.delete(name);
+        }
+        for (var name : cleanedFurther) {
+            disk.rename(name.toString(), name.with(RECEIVED));
         }
         var files = new ArrayList<RevisionFile>();
         for (var candidate : chosen) {
