@@ -6,6 +6,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.terminal.ExitCode;
+import io.balsa.kv.store.files.Checkpoint;
+import io.balsa.kv.store.files.Upkeep;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.SegmentFiles;
@@ -442,6 +444,22 @@ class DataCommandIT {
         }
         assertThat(salvage(directory.resolve("kept").toString())).doesNotContain("cannot");
         assertThat(salvaged()).contains("size", "large");
+    }
+
+    @Test
+    void salvagesWhatAMemberHasKeptWhenItGaveUpItsLog() throws Exception {
+        var server = start("segmented");
+        putUntilASnapshot(server);
+        var put = CliRunner.run("put", "size", "large", "-e", TestCluster.endpoint(server));
+        assertThat(put.exitCode()).isZero();
+        server.close();
+        Upkeep.keepBeyond(Checkpoint.NONE, FileDisk.open(Path.of(data, "revisions")));
+        FileDisk.deleteDirectory(Path.of(data, "recovery"));
+        FileDisk.deleteDirectory(Path.of(data, "log"));
+        new SegmentFiles(FileDisk.open(Path.of(data, "log")), SegmentedLog.SEGMENT_BYTES).replace();
+
+        assertThat(salvage(data)).contains("missing: log entries after");
+        assertThat(salvaged()).contains("color", "blue", "size", "large");
     }
 
     /// The compare names a revision, which the missing entry has shifted.

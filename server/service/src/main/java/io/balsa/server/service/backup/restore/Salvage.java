@@ -12,6 +12,7 @@ import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.codec.CommandReader;
 import io.balsa.kv.store.codec.CommandReader.MalformedCommandException;
 import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.files.Checkpoint;
 import io.balsa.kv.store.files.LatestInFiles;
 import io.balsa.kv.store.files.OtherFiles;
 import io.balsa.kv.store.files.TolerantDisk;
@@ -267,7 +268,7 @@ public final class Salvage {
                 entries = log.after(last.index())) {
             var first = entries.getFirst().id().index();
             if (first > last.index() + 1) {
-                bridge(first - 1, log, sources);
+                bridge("%d to %d".formatted(last.index() + 1, first - 1), log, sources);
             }
             entries.stream()
                     .filter(entry -> entry.id().index() > last.index())
@@ -283,15 +284,28 @@ public final class Salvage {
             committed = Math.max(committed, new RecoveryFiles(source.recovery).committed().index());
         }
         if (committed > last.index()) {
-            bridge(committed, log, sources);
+            bridge("%d to %d".formatted(last.index() + 1, committed), log, sources);
+        } else if (!log.isProven() && hasKeptMore(sources)) {
+            bridge("after " + last.index(), log, sources);
         }
+    }
+
+    /// Whether a member has later revisions, from a log that it has given up.
+    private boolean hasKeptMore(List<Source> sources) throws IOException {
+        var reached = new Checkpoint(store.revision(), store.compactedRevision());
+        for (var source : sources) {
+            if (reached.filesBeyond(source.revisions).stream()
+                    .anyMatch(name -> name.endsWith(".kept"))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Makes up for missing entries, as far as the revision files have their writes. That can be
     /// done only once, because the revisions may differ from there on.
-    private void bridge(long lastMissing, SalvagedLog log, List<Source> sources)
-            throws IOException {
-        var entries = "log entries %d to %d".formatted(last.index() + 1, lastMissing);
+    private void bridge(String indexes, SalvagedLog log, List<Source> sources) throws IOException {
+        var entries = "log entries " + indexes;
         var before = store.revision();
         if (isBridged) {
             missing.add(entries);
