@@ -116,6 +116,8 @@ class ReceivedFilesTest {
 
         assertThat(replica.repair()).isEmpty();
         assertThat(replica.content()).isEqualTo(rewriting(41).content());
+        replica.cleanAll();
+        assertThat(replica.disk.list()).noneMatch(name -> name.endsWith(".received"));
     }
 
     @Test

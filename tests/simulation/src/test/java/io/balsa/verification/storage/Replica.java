@@ -214,7 +214,11 @@ final class Replica {
     void revertTo(Replica earlier) throws IOException {
         snapshot = earlier.snapshot;
         snapshotIndex = earlier.snapshotIndex;
-        restart();
+        disk.cutPower();
+        disk.powerOn();
+        store = newStore();
+        cleanAll(); // Upkeep begins while the snapshot is loaded.
+        restore();
     }
 
     /// Starts again after a power failure.

@@ -49,8 +49,8 @@ final class FileTransfer implements StateFiles {
     private final RevisionFiles files;
     private final Disk disk;
 
-    /// Whether the directory may have received or kept files. Guarded by the directory lock.
-    private boolean hasReceived = true;
+    /// The last for which unnecessary files were deleted. Guarded by the directory lock.
+    private Checkpoint tidied = Checkpoint.NONE;
 
     FileTransfer(RevisionFiles files) {
         this.files = files;
@@ -230,7 +230,6 @@ final class FileTransfer implements StateFiles {
                 close();
                 synchronized (files.directoryLock) {
                     current = disk.grow(name.with(RECEIVING));
-                    hasReceived = true;
                 }
             }
             return current;
@@ -268,7 +267,6 @@ final class FileTransfer implements StateFiles {
                 if (!replacing.isEmpty() && name.first() <= files.lastRevision()) {
                     disk.rename(name.with(RECEIVING), name.with(RECEIVED));
                     lacking.remove(file);
-                    hasReceived = true;
                     discardCovered(replacing);
                 }
             }
@@ -287,7 +285,6 @@ final class FileTransfer implements StateFiles {
                     disk.rename(name.with(RECEIVING), name.with(RECEIVED));
                 }
                 lacking.clear();
-                hasReceived = true;
             }
         }
 
@@ -308,20 +305,17 @@ final class FileTransfer implements StateFiles {
     /// Deletes the received and kept files that a checkpoint has made unnecessary. Requires the
     /// directory lock.
     void deleteUnnecessary() throws IOException {
-        if (!hasReceived || !damaged().isEmpty()) {
+        var checkpoint = files.checkpoint();
+        if (checkpoint.equals(tidied) || !damaged().isEmpty()) {
             return;
         }
-        var checkpoint = files.checkpoint();
-        var isAnyLeft = false;
         for (var suffix : List.of(RECEIVED, RECEIVING, FileName.KEPT)) {
             for (var name : FileName.list(disk, suffix)) {
                 if (checkpoint.canUse(name) && name.last() <= checkpoint.revision()) {
                     disk.delete(name.with(suffix));
-                } else {
-                    isAnyLeft = true;
                 }
             }
         }
-        hasReceived = isAnyLeft;
+        tidied = checkpoint;
     }
 }
