@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.files.Checkpoint;
+import io.balsa.kv.store.files.OtherFiles;
 import io.balsa.kv.store.files.RevisionFiles;
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.kv.store.model.Bytes;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /// Members end their files at different revisions, so received files overlap a member's own.
@@ -118,6 +120,19 @@ class ReceivedFilesTest {
         assertThat(replica.content()).isEqualTo(rewriting(41).content());
         replica.cleanAll();
         assertThat(replica.disk.list()).noneMatch(name -> name.endsWith(".received"));
+    }
+
+    @Test
+    void aMemberThatHasGivenUpItsLogAsksNoOtherForWhatItHasKept() throws Exception {
+        var replica = withFilesEndingAt(10, PUTS);
+        Upkeep.keepBeyond(new Checkpoint(21, -1), replica.disk);
+        var earlier = withFilesEndingAt(20);
+        replica.revertTo(earlier);
+        var silent = new OtherFiles((_, _, _) -> new CompletableFuture<>());
+
+        assertThat(replica.rebuildEach(() -> List.of(silent))).hasSize(1);
+
+        assertThat(replica.content()).isEqualTo(earlier.content());
     }
 
     @Test

@@ -39,7 +39,10 @@ public final class Rebuild implements Closeable {
     private final List<Source> sources = new ArrayList<>();
     private final Deque<OtherFiles> unlisted;
 
-    /// They come last, because the end of a kept file may belong to a history that was lost.
+    /// This member's directory, which may have files that are not in use.
+    private final OtherFiles directory;
+
+    /// Those of other members come last, because their end may belong to a history that was lost.
     private final List<Source> kept = new ArrayList<>();
 
     private ValueAddress cursor;
@@ -76,7 +79,9 @@ public final class Rebuild implements Closeable {
         this.damaged = damaged;
         this.name = damaged.name();
         this.cleanedAtMax = Math.max(0, files.checkpoint().compactedRevision());
+        this.directory = OtherFiles.on(files.disk);
         this.unlisted = new ArrayDeque<>(others);
+        unlisted.addFirst(directory);
         this.cursor = ValueAddress.startOf(name.first());
         this.appliedMin = name.last();
         files.disk.delete(name.with(FileName.REPAIRING));
@@ -192,11 +197,14 @@ public final class Rebuild implements Closeable {
         var before = sources.size();
         while (sources.size() == before && !unlisted.isEmpty()) {
             try {
-                for (var listed : unlisted.getFirst().overlapping(name)) {
-                    var isKept = listed.content().name().endsWith(FileName.KEPT);
-                    (isKept ? kept : sources).add(new Source(listed.name(), listed.content()));
+                var next = unlisted.getFirst();
+                for (var listed : next.overlapping(name)) {
+                    var isLast =
+                            listed.content().name().endsWith(FileName.KEPT)
+                                    && !next.equals(directory);
+                    (isLast ? kept : sources).add(new Source(listed.name(), listed.content()));
                 }
-                appliedMin = Math.min(appliedMin, unlisted.getFirst().applied());
+                appliedMin = Math.min(appliedMin, next.applied());
             } catch (Pending pending) {
                 throw pending;
             } catch (IOException failure) {

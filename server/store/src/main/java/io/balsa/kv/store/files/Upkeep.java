@@ -19,7 +19,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /// The background work on the revision files, in steps that the caller paces. Each step blocks on
 /// the disk, but none delays a command. Call the steps from one thread; [#statistics] is
@@ -250,9 +249,7 @@ public final class Upkeep implements Closeable {
                     files.endTail();
                     files.sync();
                 }
-                var own =
-                        Stream.of(OtherFiles.on(files.disk)); // For its files that are not in use.
-                return new Rebuild(files, file, Stream.concat(others.stream(), own).toList());
+                return new Rebuild(files, file, others);
             }
         }
         return null;
