@@ -2,6 +2,8 @@ package io.balsa.kv.store.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
@@ -67,7 +69,7 @@ class InterruptedFinishTest {
 
                 assertThat(file.isDamaged()).as("%s is damaged", file.name()).isTrue();
                 try (var rebuild = new Rebuild(files, file, List.of())) {
-                    assertThat(rebuild.advance(1 << 20).unreadable())
+                    assertThat(requireNonNull(rebuild.advance(1 << 20)).unreadable())
                             .anyMatch(range -> range.end().revision() > revision);
                 }
             }
