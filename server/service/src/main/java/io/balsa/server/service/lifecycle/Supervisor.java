@@ -270,6 +270,7 @@ public final class Supervisor {
         private boolean isListening;
         private boolean isRestoring;
         private boolean hasAsked;
+        private boolean hearsPeers;
 
         /// Of its committed entry when it last asked. A later one may belong to another history.
         private long askedTerm;
@@ -572,10 +573,7 @@ public final class Supervisor {
             var running = requireNonNull(member);
             running.member.node().trigger().requireEntry(decision.committed());
             if (!survey.mayConflict(running.describe(0), running.member.node().state().term())) {
-                // Its revision files were cut back to its snapshot, and may have had the last copy.
-                var known = running.log.lastCommitted(survey.committedEntries(running.identity));
-                running.member.node().trigger().recallCommit(known);
-                running.member.listenToPeers();
+                listenToPeers(running, survey);
             }
             if (!hasAsked) {
                 running.member.leadIfAlone();
@@ -592,6 +590,21 @@ public final class Supervisor {
                     .health()
                     .setFindings(problem, decision.isSeparate(), running.log.dropped());
             decideAfter(WATCH_NANOS);
+        }
+
+        /// One member may know that entries of this one are committed, which others have replaced.
+        /// It then only takes note, and finds the conflict at its next look.
+        private void listenToPeers(Started running, Survey survey) {
+            var known = running.log.lastCommitted(survey.committedEntries(running.identity));
+            var recalled = running.describe(0).toBuilder().addMilestones(Survey.entry(known));
+            if (!hearsPeers && !survey.conflicts(recalled.build()).isEmpty()) {
+                running.files.raiseCommitted(known);
+                return;
+            }
+            // Its revision files were cut back to its snapshot, and may have had the last copy.
+            running.member.node().trigger().recallCommit(known);
+            running.member.listenToPeers();
+            hearsPeers = true;
         }
 
         private void discard(String reason, boolean isReplaced) {

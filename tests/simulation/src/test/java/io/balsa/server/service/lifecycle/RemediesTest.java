@@ -176,6 +176,44 @@ class RemediesTest {
         assertThat(intact.refusal()).contains("writes are lost");
     }
 
+    @Test
+    void aMemberStopsForLostWritesOfWhoseCommitOnlyAnotherKnows() throws Exception {
+        var settings =
+                IntStream.rangeClosed(1, 5)
+                        .mapToObj(id -> VirtualMembers.settings(id, 5, Map.of()));
+        var servers = members.startAll(settings.toList());
+        var witness = members.leader(servers);
+        var unaware = members.followers(servers).getFirst();
+        var older = members.followers(servers).subList(1, 4);
+        members.advance(Duration.ofSeconds(2));
+        var copies = older.stream().map(SimulatedServer::copyData).toList();
+        new StoreClient(members, witness).put("key", "lost");
+        members.await(() -> unaware.state().log().durableIndex() == witness.state().commitIndex());
+        unaware.crash();
+        members.advance(Duration.ofSeconds(2));
+        servers.forEach(SimulatedServer::crash);
+        members.cluster().expectRefusals();
+        copies.forEach(Runnable::run);
+        older.forEach(SimulatedServer::start);
+        members.advance(A_WHILE);
+        var leader = members.leader(older);
+        // It hears the witness before it has given up waiting for the leader.
+        members.cluster()
+                .cutJoinRequests((from, to) ->
+                        older.contains(from) && (to.equals(witness) || from.equals(leader)));
+
+        witness.disk().powerOn();
+        witness.disk().delete("ballot");
+        witness.start();
+        members.advance(Duration.ofSeconds(1));
+        unaware.start();
+        members.advance(A_WHILE);
+        members.cluster().cutJoinRequests((_, _) -> false);
+        members.advance(A_WHILE);
+
+        assertThat(unaware.refusal()).contains("writes are lost");
+    }
+
     /// A damaged member does not respond between its repair and its start.
     @Test
     void aMemberThatHasShownItsCommittedEntryStillCountsWhileItIsSilent() throws Exception {
