@@ -126,7 +126,7 @@ class OtherFilesTest {
             cut.truncate(cut.size() - 1);
         }
         var manifest = file + " " + copy.open(file).size() + "\n";
-        var answers = new ArrayDeque<Runnable>();
+        var responses = new ArrayDeque<Runnable>();
         var other =
                 new OtherFiles((name, position, bytes) ->
                         CompletableFuture.supplyAsync(
@@ -134,7 +134,7 @@ class OtherFilesTest {
                                         name.equals(file)
                                                 ? readCopy(position, bytes)
                                                 : StandardCharsets.UTF_8.encode(manifest),
-                                answers::add));
+                                responses::add));
         assertThatIOException().isThrownBy(() -> store.upkeep().scrub(1_000));
 
         try (var rebuild = requireNonNull(store.upkeep().rebuild(file, List.of(other)))) {
@@ -142,8 +142,8 @@ class OtherFilesTest {
                 try {
                     var _ = rebuild.advance(Integer.MAX_VALUE);
                 } catch (OtherFiles.Pending _) {
-                    answers.forEach(Runnable::run);
-                    answers.clear();
+                    responses.forEach(Runnable::run);
+                    responses.clear();
                 }
             }
         }
