@@ -34,7 +34,7 @@ record FileName(long first, long last, long cleanedAt) {
     static final String RECEIVED = ".received";
 
     /// A file with revisions that a lost log cannot replay. It may lack its block table, and is
-    /// never in use again: only repairs read it.
+    /// never in use again: only repairs and salvages read it.
     static final String KEPT = ".kept";
 
     /// The unfinished output of a [Rebuild].
