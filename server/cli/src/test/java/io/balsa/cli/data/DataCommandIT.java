@@ -209,6 +209,14 @@ class DataCommandIT {
         assertThat(directory.toFile().list()).containsExactlyInAnyOrder("data", "saved.db");
     }
 
+    private void stopWithAPutAfterTheSnapshot() throws Exception {
+        var server = start("segmented");
+        putUntilASnapshot(server);
+        var put = CliRunner.run("put", "size", "large", "-e", TestCluster.endpoint(server));
+        assertThat(put.exitCode()).isZero();
+        server.close();
+    }
+
     private static void putUntilASnapshot(Server server) throws Exception {
         var address = TestCluster.endpoint(server);
         TestCluster.await(() -> TestCluster.leads(server));
@@ -425,11 +433,7 @@ class DataCommandIT {
 
     @Test
     void salvagesWhatAForcedMemberHadOnlyInItsRevisionFiles() throws Exception {
-        var server = start("segmented");
-        putUntilASnapshot(server);
-        var put = CliRunner.run("put", "size", "large", "-e", TestCluster.endpoint(server));
-        assertThat(put.exitCode()).isZero();
-        server.close();
+        stopWithAPutAfterTheSnapshot();
         FileDisk.deleteDirectory(Path.of(data, "log"));
 
         var forced = start("segmented", "cluster.force_new", "true");
@@ -448,11 +452,7 @@ class DataCommandIT {
 
     @Test
     void salvagesWhatAMemberHasKeptWhenItGaveUpItsLog() throws Exception {
-        var server = start("segmented");
-        putUntilASnapshot(server);
-        var put = CliRunner.run("put", "size", "large", "-e", TestCluster.endpoint(server));
-        assertThat(put.exitCode()).isZero();
-        server.close();
+        stopWithAPutAfterTheSnapshot();
         Upkeep.keepBeyond(Checkpoint.NONE, FileDisk.open(Path.of(data, "revisions")));
         FileDisk.deleteDirectory(Path.of(data, "recovery"));
         FileDisk.deleteDirectory(Path.of(data, "log"));
