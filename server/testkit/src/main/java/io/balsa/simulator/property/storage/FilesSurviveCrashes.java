@@ -21,6 +21,7 @@ public record FilesSurviveCrashes(SimulatedCluster cluster) implements Property 
 
     /// A local read runs as soon as the snapshot is restored.
     private void onStart(SimulatedServer member) {
+        var hasMadeRoom = member.disk().hasPower() && hasMadeRoom(member);
         var _ =
                 member.running()
                         .member()
@@ -28,14 +29,14 @@ public record FilesSurviveCrashes(SimulatedCluster cluster) implements Property 
                         .queryAsCluster(
                                 replica -> replica.upkeep().statistics().damaged(),
                                 Consistency.LOCAL)
-                        .thenAccept(damaged -> onRestored(member, damaged));
+                        .thenAccept(damaged -> onRestored(member, damaged, hasMadeRoom));
     }
 
-    private void onRestored(SimulatedServer member, List<String> damaged) {
+    private void onRestored(SimulatedServer member, List<String> damaged, boolean hasMadeRoom) {
         var world = cluster.world();
         if (!damaged.isEmpty()) {
             world.count("storage: a start finds a damaged file");
-            if (!member.mayLackValues() && !hasMadeRoom(member)) {
+            if (!member.mayLackValues() && !hasMadeRoom) {
                 world.fail(
                         getClass(),
                         "%s has an intact disk, but lacks %s".formatted(member, damaged));
@@ -43,7 +44,8 @@ public record FilesSurviveCrashes(SimulatedCluster cluster) implements Property 
         }
     }
 
-    /// A member that is short of space deletes files once it has received their successors.
+    /// A member that is short of space deletes files once it has received their successors. Call
+    /// it before the restore, which gives the same suffix to files that were cleaned too far.
     private static boolean hasMadeRoom(SimulatedServer member) {
         try {
             return member.storeDisk().list().stream().anyMatch(name -> name.endsWith(".received"));
