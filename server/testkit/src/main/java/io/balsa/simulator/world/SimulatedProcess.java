@@ -91,8 +91,7 @@ public final class SimulatedProcess implements ServiceRuntime, Scheduler {
                         task.run();
                     }
                 };
-        var due = host.machine().clock().worldTimeOf(nanos);
-        world.time().at(due + delay(), () -> process.reach(check));
+        host.machine().atClockReading(nanos, delay(), () -> process.reach(check));
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.balsa.raft.testkit.world;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /// A simulated machine: its disk and its clock survive the end of a process.
@@ -11,6 +13,7 @@ public final class SimulatedMachine {
     private final double normalClockRate;
     private DriftingClock clock;
     private boolean hasAccurateClock = true;
+    private final Set<Timer> pendingTimers = new LinkedHashSet<>();
     private final SimulatedDisk disk;
     private ProcessingDelays processingDelays;
     private int diskSlowdown = 1;
@@ -65,11 +68,47 @@ public final class SimulatedMachine {
     /// Lets the clock run at another rate than its normal one.
     public void skewClock(double rate) {
         hasAccurateClock = false;
-        clock = clock.withRate(rate, time.now());
+        setClockRate(rate);
     }
 
     public void restoreClock() {
-        clock = clock.withRate(normalClockRate, time.now());
+        setClockRate(normalClockRate);
+    }
+
+    private void setClockRate(double rate) {
+        clock = clock.withRate(rate, time.now());
+        pendingTimers.forEach(Timer::schedule);
+    }
+
+    /// Runs `action` once, `delayNanos` of simulated time after its clock shows `readingNanos`. If
+    /// the clock slows down in the meantime, the action runs too early.
+    public void atClockReading(long readingNanos, long delayNanos, Runnable action) {
+        var timer = new Timer(readingNanos, delayNanos, action);
+        pendingTimers.add(timer);
+        timer.schedule();
+    }
+
+    /// Is scheduled again for each rate of the clock, and fires at the earliest of those times.
+    private final class Timer {
+        private final long readingNanos;
+        private final long delayNanos;
+        private final Runnable action;
+
+        Timer(long readingNanos, long delayNanos, Runnable action) {
+            this.readingNanos = readingNanos;
+            this.delayNanos = delayNanos;
+            this.action = action;
+        }
+
+        void schedule() {
+            time.at(clock.worldTimeOf(readingNanos) + delayNanos, this::fire);
+        }
+
+        private void fire() {
+            if (pendingTimers.remove(this)) {
+                action.run();
+            }
+        }
     }
 
     /// Whether its clock has never been skewed.

@@ -147,7 +147,7 @@ public final class SimulatedRuntime implements NodeRuntime {
         if (readingNanos == Long.MAX_VALUE) {
             return;
         }
-        var due = machine.clock().worldTimeOf(readingNanos);
-        time.at(due + machine.processingDelays().run().draw(random), () -> reach(run));
+        var delayNanos = machine.processingDelays().run().draw(random);
+        machine.atClockReading(readingNanos, delayNanos, () -> reach(run));
     }
 }

@@ -67,6 +67,22 @@ class SimulatedRuntimeTest {
     }
 
     @Test
+    void firesATimerOnceAndOnTimeAfterASlowClockIsRestored() {
+        var machine = machine(DriftingClock.TRUE);
+        var runtime = machine.boot();
+        var shown = new ArrayList<Long>();
+        var lane = runtime.lane("a", () -> shown.add(runtime.now()));
+
+        machine.skewClock(0.1);
+        lane.wakeAt(100);
+        time.runUntil(200);
+        machine.restoreClock();
+        time.runUntil(2_000);
+
+        assertThat(shown).containsExactly(101L);
+    }
+
+    @Test
     void keepsOnlyTheLatestTimer() {
         var lane = machine(DriftingClock.TRUE).boot().lane("a", this::noteRun);
 

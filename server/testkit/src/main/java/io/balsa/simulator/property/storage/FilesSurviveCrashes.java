@@ -44,8 +44,8 @@ public record FilesSurviveCrashes(SimulatedCluster cluster) implements Property 
         }
     }
 
-    /// A member that is short of space deletes files once it has received their successors. Call
-    /// it before the restore, which gives the same suffix to files that were cleaned too far.
+    /// A member that is short of space deletes files once it has received their successors. Call it
+    /// before the restore, which gives the same suffix to files that were cleaned too far.
     private static boolean hasMadeRoom(SimulatedServer member) {
         try {
             return member.storeDisk().list().stream().anyMatch(name -> name.endsWith(".received"));
