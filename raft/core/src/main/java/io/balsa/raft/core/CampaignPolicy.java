@@ -39,7 +39,8 @@ final class CampaignPolicy {
         required = entry;
     }
 
-    /// A leader has made contact, so the election that this member has stayed out of is over.
+    /// A new leader has made contact, or a leader has proven this member. So the election that this
+    /// member has stayed out of is over.
     void onLeader() {
         required = required.equals(Ballot.UNKNOWN) ? EntryId.NONE : required;
     }

@@ -76,7 +76,7 @@ public sealed interface Event {
 
     /// Another member knows that `entry` is committed, so this one supports no candidate that lacks
     /// it, including itself. [Ballot#UNKNOWN] rules out every candidate until the next such event,
-    /// or until a leader makes contact.
+    /// or until a new leader makes contact, or a leader proves this member.
     record EntryRequired(EntryId entry) implements Event {}
 
     /// This durable entry was committed before a restart. The member applies it once it has a

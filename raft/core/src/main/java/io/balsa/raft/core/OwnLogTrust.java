@@ -95,6 +95,7 @@ final class OwnLogTrust {
     void onProven(Message.Proven message) {
         if (message.term() == state.term() && message.unprovenId() == unprovenId() && !isIsolated) {
             state.prove(true);
+            state.campaignPolicy().onLeader();
         }
     }
 

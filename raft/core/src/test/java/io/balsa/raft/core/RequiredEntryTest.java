@@ -7,8 +7,10 @@ import static io.balsa.raft.core.LoneMember.slice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.core.Message.AppendEntries;
+import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.Heartbeat;
 import io.balsa.raft.core.Message.PreVote;
+import io.balsa.raft.core.Message.Proven;
 import io.balsa.raft.core.Message.RequestPreVote;
 import io.balsa.raft.core.Message.RequestVote;
 import io.balsa.raft.core.Message.Vote;
@@ -55,6 +57,18 @@ class RequiredEntryTest {
 
         assertThat(campaigns()).isTrue();
         assertSupports(OWN, true);
+    }
+
+    @Test
+    void anUnknownEntryEndsWhenTheLeaderThatItAlreadyFollowsProvesIt() {
+        var empty = new LoneMember(Ballot.NONE, 1);
+        empty.receive(TWO, new AppendEntries(2, slice(OWN, 2, 2), 3, 1));
+        empty.step(new Event.EntryRequired(Ballot.UNKNOWN));
+
+        empty.receive(TWO, new Proven(2, empty.sent(TWO, Appended.class).unprovenId()));
+        empty.receive(THREE, new RequestVote(3, REQUIRED, true));
+
+        assertThat(empty.sent(THREE, Vote.class).granted()).isTrue();
     }
 
     @Test

@@ -53,7 +53,7 @@ public final class NodeTrigger implements Trigger {
     ///
     /// @param committed an entry that another member knows to be committed. While you are still
     ///   asking, pass [io.balsa.raft.model.Ballot#UNKNOWN]: it rules out every candidate until a
-    ///   leader makes contact
+    ///   new leader makes contact, or a leader has resent what this member has lost
     public void requireEntry(EntryId committed) {
         required = committed;
         requirement.submit();
