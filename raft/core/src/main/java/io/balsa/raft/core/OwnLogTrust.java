@@ -20,8 +20,8 @@ final class OwnLogTrust {
     private long unprovenId;
     private boolean isIsolated;
 
-    /// The term in which this process was last readmitted; 0 if never.
-    private long readmittedInTerm;
+    /// The term whose leader last proved this process; 0 if none has.
+    private long provenInTerm;
 
     OwnLogTrust(CoreState state) {
         this.state = state;
@@ -67,11 +67,10 @@ final class OwnLogTrust {
     /// A leader has detected that this member lost acknowledged entries. The member picks a new
     /// `unprovenId`, because a leader that has proven it under the old one would not do so again.
     ///
-    /// Returns false if the message is obsolete: it is from another term, or its leader has since
-    /// readmitted and proven this member, which cannot have lost entries again without a restart.
+    /// Returns false if the message is obsolete: it is from another term, or its leader has proven
+    /// this member, which cannot have lost entries again without a restart.
     boolean onIsolate(Message.Isolate message) {
-        var isSettled = message.term() == readmittedInTerm && !state.ballot().unproven();
-        if (message.term() != state.term() || isSettled) {
+        if (message.term() != state.term() || message.term() == provenInTerm) {
             return false;
         }
         if (!isIsolated) {
@@ -84,9 +83,8 @@ final class OwnLogTrust {
 
     /// An operator has readmitted this member through the leader.
     void onReadmit(Message.Readmit message) {
-        if (message.term() == state.term() && isIsolated) {
+        if (message.term() == state.term()) {
             isIsolated = false;
-            readmittedInTerm = message.term();
         }
     }
 
@@ -95,6 +93,7 @@ final class OwnLogTrust {
     void onProven(Message.Proven message) {
         if (message.term() == state.term() && message.unprovenId() == unprovenId() && !isIsolated) {
             state.prove(true);
+            provenInTerm = message.term();
             state.campaignPolicy().onLeader();
         }
     }

@@ -77,6 +77,18 @@ class IsolatedMemberTest {
         assertThat(member.sentTo(THREE)).containsExactly(new HeartbeatResponse(3, 0, 7));
     }
 
+    /// The proof has overtaken both the isolation and the readmission.
+    @Test
+    void isNotIsolatedByALateMessageOfTheLeaderThatHasProvenIt() {
+        var empty = new LoneMember(Ballot.NONE, 1);
+        empty.receive(TWO, new Heartbeat(2, 0, 5));
+        empty.receive(TWO, new Proven(2, empty.sent(TWO, HeartbeatResponse.class).unprovenId()));
+
+        empty.receive(TWO, new Isolate(2));
+
+        assertThat(empty.raft().logTrust()).isEqualTo(LogTrust.PROVEN);
+    }
+
     @Test
     void isIsolatedByALaterLeaderAlthoughItWasReadmittedAndProven() {
         member.receive(TWO, new Proven(2, unprovenIdAfterIsolation(5)));
