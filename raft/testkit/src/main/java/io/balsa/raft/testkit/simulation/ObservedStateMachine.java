@@ -20,12 +20,13 @@ record ObservedStateMachine<R>(
         Trace trace,
         PropertyChecker checker)
         implements ForwardingMachine<R> {
+    /// An attempt that throws does not count: it is repeated if the state was unavailable.
     @Override
     public R apply(EntryId id, ByteBuffer command) {
         var fingerprint = Fingerprint.of(command);
         trace.note(Fingerprint.mix(fingerprint, member.value()), () -> member + " applies " + id);
-        checker.onApplied(member, id, fingerprint);
         var result = machine.apply(id, command);
+        checker.onApplied(member, id, fingerprint);
         checker.onReached(member, id.index(), digest.getAsLong());
         return result;
     }
