@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Future;
 import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
@@ -67,23 +66,27 @@ record Survey(
             Consumer<Survey> next) {
         // With the call that suffices, which another one to the same address may replace below.
         var end = new CompletableFuture<Map<String, CompletableFuture<JoinResponse>>>();
-        var calls = new ConcurrentSkipListMap<String, CompletableFuture<JoinResponse>>();
+        // Confined to `clock` once the first call has begun.
+        var calls = new TreeMap<String, CompletableFuture<JoinResponse>>();
+        ask.addresses().forEach(name -> calls.put(name.toString(), new CompletableFuture<>()));
         var ends = new ArrayList<CompletableFuture<?>>();
         for (var name : ask.addresses()) {
-            calls.put(name.toString(), new CompletableFuture<>());
             ends.add(
                     network.callEach(name, ask.request())
-                            .thenCompose(resolved -> {
-                                calls.remove(name.toString());
-                                calls.putAll(resolved);
-                                resolved.forEach((address, call) -> {
-                                    var _ =
-                                            call.thenApply(response ->
-                                                    suffices.test(response)
-                                                            && end.complete(Map.of(address, call)));
-                                });
-                                return allEnded(resolved.values());
-                            }));
+                            .thenComposeAsync(
+                                    resolved -> {
+                                        calls.remove(name.toString());
+                                        calls.putAll(resolved);
+                                        resolved.forEach((address, call) -> {
+                                            var _ =
+                                                    call.thenApply(response ->
+                                                            suffices.test(response)
+                                                                    && end.complete(
+                                                                            Map.of(address, call)));
+                                        });
+                                        return allEnded(resolved.values());
+                                    },
+                                    clock));
         }
         var _ = allEnded(ends).thenApply(_ -> end.complete(Map.of()));
         var _ =
@@ -110,8 +113,12 @@ record Survey(
         var rejection = "";
         for (var entry : calls.entrySet()) {
             var call = entry.getValue();
-            if (call.state() != Future.State.SUCCESS) {
-                var why = call.isDone() ? FailureCauses.of(call.exceptionNow()).getMessage() : null;
+            var state = call.state(); // Read once: the call may end at any moment.
+            if (state != Future.State.SUCCESS) {
+                var why =
+                        state == Future.State.FAILED
+                                ? FailureCauses.of(call.exceptionNow()).getMessage()
+                                : null;
                 problems.put(entry.getKey(), NO_RESPONSE + (why == null ? "" : " (" + why + ")"));
             } else if (problem(call.resultNow()).isEmpty()) {
                 responses.add(call.resultNow());

@@ -16,11 +16,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 
 /// Which of two clusters prevails, and when two histories may conflict.
 class SurveyTest {
     /// Runs what is due on another thread, at once. Its time stands still.
-    private static final class PromptScheduler implements Scheduler {
+    private record PromptScheduler(Executor thread) implements Scheduler {
+        /// Waits for each task.
+        PromptScheduler() {
+            this(task -> CompletableFuture.runAsync(task, Thread::startVirtualThread).join());
+        }
+
         @Override
         public long nanoTime() {
             return 0;
@@ -29,7 +37,7 @@ class SurveyTest {
         @Override
         public Timer schedule(Runnable task, long delayNanos) {
             if (delayNanos == 0) {
-                CompletableFuture.runAsync(task, Thread::startVirtualThread).join();
+                thread.execute(task);
             }
             return () -> {};
         }
@@ -70,6 +78,34 @@ class SurveyTest {
         calls.getFirst().complete(JoinResponse.getDefaultInstance());
 
         assertThat(survey.join().responses()).hasSize(1);
+    }
+
+    /// The responses arrive on the network's threads, also while the scheduler reads them.
+    @Test
+    void accountsForEachAddressThoughResponsesArriveAsItEnds() {
+        var names = IntStream.range(1, 200).mapToObj(port -> new Address("a", port)).toList();
+        var response = completedFuture(JoinResponse.getDefaultInstance());
+        for (var round = 0; round < 200; round++) {
+            var arrival = new CompletableFuture<Boolean>();
+            var survey = new CompletableFuture<Survey>();
+            try (var thread = Executors.newSingleThreadExecutor()) {
+                Survey.take(
+                        (name, _) ->
+                                arrival.thenApply(
+                                        _ -> new TreeMap<>(Map.of(name.toString(), response))),
+                        new Rules.Decision.Ask(names, JoinRequest.getDefaultInstance()),
+                        new PromptScheduler(thread),
+                        1,
+                        _ -> true,
+                        survey::complete);
+
+                arrival.complete(true);
+
+                var taken = survey.join();
+                assertThat(taken.responses().size() + taken.problems().size())
+                        .isEqualTo(names.size());
+            }
+        }
     }
 
     @Test
