@@ -250,6 +250,17 @@ public final class Supervisor {
         }
     }
 
+    /// Nothing else would take the next step, so the member would wait forever.
+    private void endIfFails(CompletableFuture<?> steps) {
+        var _ =
+                steps.exceptionallyAsync(
+                        _ -> {
+                            step(attempt, steps::join);
+                            return null;
+                        },
+                        clock);
+    }
+
     /// One pass from the state of the directory to the end of the member that it starts.
     private final class Attempt {
         private final @Nullable Identity owner = machine.owner();
@@ -444,12 +455,13 @@ public final class Supervisor {
                                     && Survey.leads(response)
                                     && response.getCluster() == stopped().identity().cluster();
             Consumer<Survey> next = survey -> step(this, () -> decide(survey));
-            Survey.take(machine.network(), ask, clock, nanosMax, suffices, next);
+            endIfFails(Survey.take(machine.network(), ask, clock, nanosMax, suffices, next));
         }
 
         /// Waits for all responses.
         private void survey(Ask ask, Consumer<Survey> next) throws Exception {
-            Survey.take(machine.network(), ask, clock, SURVEY_NANOS_MAX, _ -> false, next);
+            endIfFails(
+                    Survey.take(machine.network(), ask, clock, SURVEY_NANOS_MAX, _ -> false, next));
         }
 
         private void pause(String reason) throws Exception {
@@ -620,7 +632,7 @@ public final class Supervisor {
 
         private void stopThen(Step next) {
             attempt = null;
-            var _ = machine.stop().thenRunAsync(() -> step(null, next), clock);
+            endIfFails(machine.stop().thenRunAsync(() -> step(null, next), clock));
         }
 
         /// Fails while this sole voter would found a second cluster after the loss of its disk, and

@@ -57,7 +57,8 @@ record Survey(
     ///
     /// @param next runs on `clock` when all calls have ended, a response suffices or the time is
     ///   up. It never runs within this call, even if the responses arrive that soon
-    static void take(
+    /// @return completes once `next` has run, and fails if it could not
+    static CompletableFuture<?> take(
             PeerNetwork network,
             Decision.Ask ask,
             Scheduler clock,
@@ -89,15 +90,14 @@ record Survey(
                                     clock));
         }
         var _ = allEnded(ends).thenApply(_ -> end.complete(Map.of()));
-        var _ =
-                clock.completeOnTimeout(end, Map.of(), timeoutNanos)
-                        .thenAcceptAsync(
-                                sufficient -> {
-                                    var all = new TreeMap<>(calls);
-                                    all.putAll(sufficient);
-                                    next.accept(of(ask.request().getAction(), all));
-                                },
-                                clock);
+        return clock.completeOnTimeout(end, Map.of(), timeoutNanos)
+                .thenAcceptAsync(
+                        sufficient -> {
+                            var all = new TreeMap<>(calls);
+                            all.putAll(sufficient);
+                            next.accept(of(ask.request().getAction(), all));
+                        },
+                        clock);
     }
 
     private static CompletableFuture<Boolean> allEnded(

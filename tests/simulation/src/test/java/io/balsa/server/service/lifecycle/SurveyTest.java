@@ -49,13 +49,14 @@ class SurveyTest {
         var handler = new CompletableFuture<Thread>();
         var ask = new Rules.Decision.Ask(List.of(), JoinRequest.getDefaultInstance());
 
-        Survey.take(
-                (_, _) -> new CompletableFuture<>(),
-                ask,
-                new PromptScheduler(),
-                0,
-                _ -> false,
-                _ -> handler.complete(Thread.currentThread()));
+        var _ =
+                Survey.take(
+                        (_, _) -> new CompletableFuture<>(),
+                        ask,
+                        new PromptScheduler(),
+                        0,
+                        _ -> false,
+                        _ -> handler.complete(Thread.currentThread()));
 
         assertThat(handler.join()).isNotSameAs(Thread.currentThread());
     }
@@ -65,15 +66,17 @@ class SurveyTest {
         var names = List.of(Address.parse("all:1"), Address.parse("a:1"));
         var calls = names.stream().map(_ -> new CompletableFuture<JoinResponse>()).toList();
         var survey = new CompletableFuture<Survey>();
-        Survey.take(
-                (name, _) ->
-                        completedFuture(
-                                new TreeMap<>(Map.of("a:1", calls.get(names.indexOf(name))))),
-                new Rules.Decision.Ask(names, JoinRequest.getDefaultInstance()),
-                new PromptScheduler(),
-                1,
-                _ -> true,
-                survey::complete);
+        var _ =
+                Survey.take(
+                        (name, _) ->
+                                completedFuture(
+                                        new TreeMap<>(
+                                                Map.of("a:1", calls.get(names.indexOf(name))))),
+                        new Rules.Decision.Ask(names, JoinRequest.getDefaultInstance()),
+                        new PromptScheduler(),
+                        1,
+                        _ -> true,
+                        survey::complete);
 
         calls.getFirst().complete(JoinResponse.getDefaultInstance());
 
@@ -89,15 +92,16 @@ class SurveyTest {
             var arrival = new CompletableFuture<Boolean>();
             var survey = new CompletableFuture<Survey>();
             try (var thread = Executors.newSingleThreadExecutor()) {
-                Survey.take(
-                        (name, _) ->
-                                arrival.thenApply(
-                                        _ -> new TreeMap<>(Map.of(name.toString(), response))),
-                        new Rules.Decision.Ask(names, JoinRequest.getDefaultInstance()),
-                        new PromptScheduler(thread),
-                        1,
-                        _ -> true,
-                        survey::complete);
+                var _ =
+                        Survey.take(
+                                (name, _) ->
+                                        arrival.thenApply(_ ->
+                                                new TreeMap<>(Map.of(name.toString(), response))),
+                                new Rules.Decision.Ask(names, JoinRequest.getDefaultInstance()),
+                                new PromptScheduler(thread),
+                                1,
+                                _ -> true,
+                                survey::complete);
 
                 arrival.complete(true);
 
