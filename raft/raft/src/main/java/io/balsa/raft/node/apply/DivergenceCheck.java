@@ -15,13 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /// Detects members whose applied entries or states differ. Members exchange digests of what they
@@ -63,7 +63,7 @@ public final class DivergenceCheck {
     private final CounterRecorder counterRecorder;
     private final Queue<Arrived> arrived = new LinkedBlockingQueue<>(WAITING_DIGESTS_MAX);
     private final TreeMap<Long, Checkpoint> checkpoints = new TreeMap<>();
-    private final NavigableSet<MemberId> divergedFrom = new ConcurrentSkipListSet<>();
+    private final Set<MemberId> divergedFrom = ConcurrentHashMap.newKeySet();
     private long seenIndex;
     private long deadline = Long.MAX_VALUE;
     private volatile boolean isClosed;

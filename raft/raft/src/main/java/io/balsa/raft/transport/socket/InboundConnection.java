@@ -213,9 +213,12 @@ final class InboundConnection implements InboundStream {
         if (response == null) {
             response = inboundConnections.serve(frame.getRequest(), address);
         }
+        if (!response.isDone()) {
+            return;
+        }
         if (response.isCompletedExceptionally()) {
             close(CloseReason.DONE, String.valueOf(response.exceptionNow().getMessage()));
-        } else if (response.isDone() && stream.isReady()) {
+        } else if (stream.isReady()) {
             stream.write(Frames.bare(Frame.newBuilder().setResponse(response.resultNow())));
         }
     }
