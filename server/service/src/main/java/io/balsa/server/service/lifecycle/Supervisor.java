@@ -247,6 +247,9 @@ public final class Supervisor {
                 last.closeStores();
             }
             end.complete(failure);
+        } catch (Error fatal) {
+            end.complete(new IllegalStateException(fatal));
+            throw fatal;
         }
     }
 

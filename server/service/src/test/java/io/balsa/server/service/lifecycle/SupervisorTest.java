@@ -1,6 +1,7 @@
 package io.balsa.server.service.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -16,7 +17,9 @@ import org.junit.jupiter.api.Test;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 
 class SupervisorTest {
     private static final Intent JOINS =
@@ -32,9 +35,12 @@ class SupervisorTest {
                     new AutopilotSettings(false, 0, 0, 0),
                     1);
 
-    /// Has an empty directory and silent peers, and throws `error` when it should listen.
-    private static Machine failingWith(Error error) {
-        PeerNetwork silent = (_, _) -> completedFuture(new TreeMap<>());
+    private final ManualScheduler clock = new ManualScheduler();
+    private final AtomicReference<PeerNetwork> network =
+            new AtomicReference<>((_, _) -> completedFuture(new TreeMap<>()));
+
+    /// Has an empty directory.
+    private Machine machine() {
         return (Machine)
                 Proxy.newProxyInstance(
                         Machine.class.getClassLoader(),
@@ -42,22 +48,34 @@ class SupervisorTest {
                         (_, method, _) ->
                                 switch (method.getName()) {
                                     case "intent" -> JOINS;
-                                    case "network" -> silent;
-                                    case "listen" -> throw error;
+                                    case "network" -> network.get();
                                     default -> null;
                                 });
     }
 
     @Test
-    void endsIfItCannotHandleASurvey() {
-        var error = new NoClassDefFoundError();
-        var clock = new ManualScheduler();
-        var supervisor = new Supervisor(failingWith(error), clock);
+    void endsIfItCannotReadASurvey() {
+        network.set((_, _) -> completedFuture(new TreeMap<>(Map.of("a:1", completedFuture(null)))));
+        var supervisor = new Supervisor(machine(), clock);
 
         supervisor.start();
         clock.advance(Duration.ofSeconds(1));
 
-        assertThat(supervisor.end()).isCompleted();
-        assertThat(supervisor.end().join()).hasCause(error);
+        assertThat(supervisor.end().getNow(null)).hasCauseInstanceOf(NullPointerException.class);
+    }
+
+    @Test
+    void endsIfALaterStepThrowsAnError() {
+        var error = new NoClassDefFoundError();
+        var supervisor = new Supervisor(machine(), clock);
+        supervisor.start();
+        clock.advance(Duration.ofSeconds(1));
+
+        network.set((_, _) -> {
+            throw error;
+        });
+
+        assertThatThrownBy(() -> clock.advance(Duration.ofSeconds(1))).isSameAs(error);
+        assertThat(supervisor.end().getNow(null)).hasCause(error);
     }
 }
