@@ -165,9 +165,9 @@ public final class BalsaClient implements AutoCloseable {
         disconnect();
     }
 
-    /// The non-blocking form of [#close].
+    /// The non-blocking form of [#close]. Cancelling the future does not stop it.
     public CompletableFuture<Void> closeAsync() {
-        return release().thenRunAsync(this::disconnect, callContext.runtime()::start);
+        return release().thenRunAsync(this::disconnect, callContext.runtime()::start).copy();
     }
 
     /// A second caller waits for the revocations of the first.

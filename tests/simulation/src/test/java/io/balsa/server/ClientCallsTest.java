@@ -197,6 +197,21 @@ class ClientCallsTest {
     }
 
     @Test
+    void closesThoughItsCallerStopsWaiting() {
+        var member = members.alone();
+        var client = client(ClientOptions.of(member.address()));
+        var states = new ArrayList<ConnectionState>();
+        client.connection().onChange(states::add);
+        members.await(client.asyncLeases().keepAlive(TTL, _ -> {}));
+        member.running().process().control().pause();
+
+        client.closeAsync().cancel(false);
+        members.advance(Duration.ofMinutes(1));
+
+        assertThat(states).endsWith(CLOSED);
+    }
+
+    @Test
     void reportsTheStateOfItsConnection() {
         var member = members.alone();
         var client = client(ClientOptions.of(member.address()));
