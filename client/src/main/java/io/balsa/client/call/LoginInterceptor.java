@@ -55,9 +55,10 @@ final class LoginInterceptor implements ClientInterceptor {
     /// @param token the token; empty if authentication is disabled
     private record Session(CompletableFuture<String> token, long since) {
         boolean isUsable(long now) {
-            return !token.isCompletedExceptionally()
-                    && !token.getNow("?").isEmpty()
-                    && now - since < USED_NANOS_MAX;
+            var mayHaveToken =
+                    !token.isDone()
+                            || (!token.isCompletedExceptionally() && !token.join().isEmpty());
+            return mayHaveToken && now - since < USED_NANOS_MAX;
         }
     }
 
