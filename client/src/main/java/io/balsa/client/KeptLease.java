@@ -210,6 +210,9 @@ public final class KeptLease implements Listenable<LeaseState>, AutoCloseable {
         if (!before.hasBegun && !before.isOver) {
             runtime.start(() -> begin.complete(this));
         }
+        if (before.hasBegun && runtime.nanoTime() - before.renewedAt >= before.doubtAge()) {
+            listeners.signal(); // One may have seen the doubt before the timer did.
+        }
         notifyListener();
     }
 
