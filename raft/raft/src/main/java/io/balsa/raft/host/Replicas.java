@@ -165,7 +165,7 @@ final class Replicas<R> {
         running().forEach(replica -> replica.unlisten(key));
     }
 
-    public List<GroupId> groups() {
+    public synchronized List<GroupId> groups() {
         return Stream.concat(running.keySet().stream(), stopped.stream())
                 .distinct()
                 .sorted(Comparator.comparingLong(GroupId::value))
