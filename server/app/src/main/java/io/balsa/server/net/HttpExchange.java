@@ -212,7 +212,7 @@ final class HttpExchange implements RequestMemory {
         memoryReservation.end();
         bodyReservation.end();
         inputReservation.release();
-        openCallReservation.release();
+        openCallReservation.end();
         responses.settle();
     }
 
