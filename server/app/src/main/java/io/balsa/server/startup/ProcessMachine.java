@@ -62,8 +62,9 @@ public final class ProcessMachine implements Supervisor.Machine {
     /// Of the member that runs, or ran last.
     private volatile @Nullable OpenedMember opened;
 
-    private volatile @Nullable StartupSequence startup;
-    private volatile @Nullable ServerConfig reloaded;
+    // Guarded by this.
+    private @Nullable StartupSequence startup;
+    private @Nullable ServerConfig reloaded;
 
     // These last until the member stops. Confined to the supervisor's steps, and then to `close`.
     private final OpenResources parts = new OpenResources();
@@ -128,7 +129,7 @@ public final class ProcessMachine implements Supervisor.Machine {
     }
 
     /// Applies a changed configuration to this member and to every later one.
-    public void reload(ServerConfig changed) {
+    public synchronized void reload(ServerConfig changed) {
         reloaded = changed;
         requireNonNull(startup).reload(changed);
     }
@@ -275,10 +276,11 @@ public final class ProcessMachine implements Supervisor.Machine {
                 sequence.open(identity, stores, requireNonNull(store), peerPort(), claim, loading);
         running = member;
         opened = member;
-        startup = sequence;
-        var changed = reloaded;
-        if (changed != null) {
-            sequence.reload(changed);
+        synchronized (this) {
+            startup = sequence;
+            if (reloaded != null) {
+                sequence.reload(reloaded);
+            }
         }
         PeerPortOpener.serve(member.transport(), supervisor);
         var _ = member.ready().thenAccept(ready::complete);
