@@ -98,8 +98,9 @@ public final class ReadinessProbe {
             var failure = new IllegalStateException("the member is catching up and warming up");
             return CompletableFuture.completedFuture(report(since, failure));
         }
-        if (store.refusal() != null) {
-            return CompletableFuture.completedFuture(report(since, store.refusal()));
+        var refusal = store.refusal();
+        if (refusal != null) {
+            return CompletableFuture.completedFuture(report(since, refusal));
         }
         var report = new CompletableFuture<Report>();
         synchronized (this) {
