@@ -158,6 +158,7 @@ final class DiskWriter {
                 }
             }
             execute(batch);
+            purge(); // Under steady load, this loop does not end.
         }
         if (isFull) {
             lane.wakeAt(current == null ? retryAt : Long.MAX_VALUE);

@@ -22,8 +22,10 @@ import io.balsa.raft.spi.LogWrite;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.stream.LongStream;
 
 /// Checks how the disk lane batches queued jobs, and when it sends their messages.
@@ -52,6 +54,9 @@ class DiskWriterTest {
                     failures::add);
     private long sequence;
 
+    /// What the event loop does while the lane is busy: one step for each sent message.
+    private final Queue<Runnable> meanwhile = new ArrayDeque<>();
+
     /// A sent message, and the last entry on disk at that time.
     private record Said(Message message, EntryId onDisk) {}
 
@@ -63,6 +68,9 @@ class DiskWriterTest {
                     new Said(
                             ((PeerMessage.Protocol) message).message(),
                             log.isEmpty() ? EntryId.NONE : log.getLast().id()));
+            if (!meanwhile.isEmpty()) {
+                meanwhile.remove().run();
+            }
         }
 
         @Override
@@ -111,6 +119,22 @@ class DiskWriterTest {
                         new Said(new Message.Appended(2, 5, 0), last));
         assertThat(done()).containsExactly(4L);
         assertThat(store.ballot()).isEqualTo(new Ballot(2, null));
+    }
+
+    /// Under steady load on a slow disk, the queue never runs empty.
+    @Test
+    void purgesWhileJobsKeepArriving() {
+        append(1, 0, 2);
+        meanwhile.add(() -> {
+            writer.purge(new EntryId(1, 2));
+            append(1, 2, 3);
+        });
+        meanwhile.add(() -> assertThat(store.read(1, 2, Long.MAX_VALUE)).isEmpty());
+
+        writer.run();
+
+        assertThat(failures).isEmpty();
+        assertThat(done()).containsExactly(1L, 2L);
     }
 
     @Test
