@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.raft.RaftException;
+import io.balsa.raft.core.Event;
 import io.balsa.raft.member.Node;
+import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.FailFastRuntime;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.concurrent.ExecutionException;
 
@@ -39,6 +43,31 @@ class DeadLaneTest {
 
             assertEnded(node);
             assertThatThrownBy(snapshot::join).hasCauseInstanceOf(RaftException.Stopped.class);
+        }
+    }
+
+    @Test
+    void failsTheRequestsThatAFailedEventLoopHadDequeued() {
+        var runtime = new ManualRuntime();
+        var failing =
+                new Observer() {
+                    @Override
+                    public void onEvent(Event event) {
+                        throw noMemory;
+                    }
+                };
+        try (var group = LocalGroup.observed(runtime, failing)) {
+            var node = group.node(1);
+            node.trigger().elect(false);
+            var proposal = node.propose(ByteBuffer.allocate(1));
+
+            runtime.run();
+
+            assertEnded(node);
+            assertThat(proposal)
+                    .failsWithin(Duration.ZERO)
+                    .withThrowableOfType(ExecutionException.class)
+                    .withCauseInstanceOf(RaftException.Stopped.class);
         }
     }
 

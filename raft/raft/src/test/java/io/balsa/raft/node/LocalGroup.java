@@ -41,6 +41,7 @@ public final class LocalGroup implements AutoCloseable {
     private final Function<MemberId, LogStore> logs;
     private final SortedMap<MemberId, Node<Integer>> nodes = new TreeMap<>();
     private final SortedMap<MemberId, List<String>> applied = new TreeMap<>();
+    private Observer observer = Observer.NONE;
 
     private LocalGroup(NodeLimits limits, Function<MemberId, LogStore> logs) {
         this.limits = limits;
@@ -87,6 +88,14 @@ public final class LocalGroup implements AutoCloseable {
         return group;
     }
 
+    /// The first of three voters, with an observer. The others do not run.
+    static LocalGroup observed(ManualRuntime runtime, Observer observer) {
+        var group = new LocalGroup(NodeLimits.DEFAULT, _ -> new MemoryLog());
+        group.observer = observer;
+        group.start(1, voters(3), runtime);
+        return group;
+    }
+
     public InProcessTransport network() {
         return network;
     }
@@ -110,7 +119,7 @@ public final class LocalGroup implements AutoCloseable {
                         DiskSnapshots.inMemory(),
                         network.of(id),
                         new SplittableRandom(id.value()),
-                        Observer.NONE);
+                        observer);
         StateMachine<Integer> machine =
                 (_, command) -> {
                     log.add(UTF_8.decode(command).toString());

@@ -675,7 +675,9 @@ final class EventLoop<R> {
         changes.failAll(maybeApplied);
         forwardedChanges.failAll(maybeApplied);
         statePublisher.failAll(notApplied);
-        deferred.forEach(inbox::put); // The inbox is closed, and fails them.
+        deferred.forEach(item -> Inbox.fail(item, notApplied));
+        // An iteration that failed has left its items, and may have forwarded some.
+        taken.forEach(item -> Inbox.fail(item, maybeApplied));
     }
 
     /// Tells the other members and the listeners. Only call this after the lane has stopped.

@@ -294,7 +294,8 @@ public final class Inbox<R> {
         return taken == limit && !queue.isEmpty();
     }
 
-    private static <R> void fail(Item<R> item, RaftException.Stopped reason) {
+    /// Fails the request in `item`, if there is one and it is still pending.
+    static <R> void fail(Item<R> item, RaftException.Stopped reason) {
         switch (item) {
             case Item.Propose<R>(var pending) -> pending.fail(reason);
             case Item.ProposeAll<R> all -> all.callers().forEach(caller -> caller.fail(reason));
