@@ -187,6 +187,7 @@ final class MemberSlot {
     void replace(MemberProcess replacement) throws IOException, InterruptedException {
         kill();
         FileDisk.deleteDirectory(dataDirectory());
+        FileDisk.sync(mountPoint); // Or else a power cut brings the directory back.
         process = configure(replacement).set("cluster.join", true);
     }
 }
