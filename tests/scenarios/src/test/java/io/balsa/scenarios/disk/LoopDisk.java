@@ -3,6 +3,7 @@ package io.balsa.scenarios.disk;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
+import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.scenarios.MemberProcess;
 import io.balsa.scenarios.ShellCommand;
 
@@ -71,7 +72,7 @@ public final class LoopDisk implements AutoCloseable {
                 ballast.write(zeros);
             }
         } catch (IOException full) {
-            if (Files.getFileStore(mountPoint).getUsableSpace() > 8 << 20) {
+            if (!FileDisk.isFull(full)) {
                 throw full;
             }
         }
