@@ -57,7 +57,7 @@ final class LoginInterceptor implements ClientInterceptor {
         boolean isUsable(long now) {
             var mayHaveToken =
                     !token.isDone()
-                            || (!token.isCompletedExceptionally() && !token.join().isEmpty());
+                            || (!token.isCompletedExceptionally() && !token.getNow("").isEmpty());
             return mayHaveToken && now - since < USED_NANOS_MAX;
         }
     }
