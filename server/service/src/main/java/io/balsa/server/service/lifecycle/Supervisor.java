@@ -34,6 +34,7 @@ import io.balsa.server.service.lifecycle.Rules.Decision.Wait;
 import io.balsa.server.service.lifecycle.Rules.Decision.Yield;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.membership.Address;
+import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.Scheduler;
@@ -59,6 +60,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -257,8 +259,12 @@ public final class Supervisor {
     private void endIfFails(CompletableFuture<?> steps) {
         var _ =
                 steps.exceptionallyAsync(
-                        _ -> {
-                            step(attempt, steps::join);
+                        failure -> {
+                            step(
+                                    attempt,
+                                    () -> {
+                                        throw new CompletionException(FailureCauses.of(failure));
+                                    });
                             return null;
                         },
                         clock);
