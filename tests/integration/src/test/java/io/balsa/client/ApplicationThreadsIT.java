@@ -63,7 +63,6 @@ class ApplicationThreadsIT {
 
     @Test
     void writesThatFailTogetherDoNotWaitForEachOthersCallbacks() throws Exception {
-        clock.stop();
         var keys = cluster.keep(clock.client(WRONG_PORT)).asyncKeys();
         var end = testEnd();
         var failed = new CountDownLatch(2);
