@@ -3,6 +3,7 @@ package io.balsa.server.service.lifecycle;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.transport.Identity;
 import io.balsa.wire.v1.JoinResponse;
@@ -40,13 +41,17 @@ sealed interface Holdings {
     /// @param hasAsked whether it has compared its history with the others in this term
     /// @param wasInContact whether it has had a leader for a while, up to now or to its removal
     /// @param reported the members whose conflicting histories it has raised an alarm for
+    /// @param hasAlarm whether it reports lost writes, also from before it started
+    /// @param divergedFrom the members whose digests contradict its own
     record Running(
             Identity identity,
             RaftState state,
             JoinResponse description,
             boolean hasAsked,
             boolean wasInContact,
-            Set<Long> reported)
+            Set<Long> reported,
+            boolean hasAlarm,
+            Set<MemberId> divergedFrom)
             implements Holdings {}
 
     /// A log or a snapshot that is corrupt, truncated or missing.

@@ -547,7 +547,7 @@ record Rules(Intent intent, Survey survey) {
                 return new Yield(reason);
             }
         }
-        if (isOutvoted(member.description(), state.membership())) {
+        if (isOutvoted(member.description(), state.membership()) || hasMixedHistories(member)) {
             return new Yield(hasLostWrites(self.member().value()));
         }
         for (var other : survey.conflicts(member.description())) {
@@ -606,6 +606,14 @@ record Rules(Intent intent, Survey survey) {
                                         .anyMatch(other -> other.getMemberId() == id.value()));
         return others.stream().anyMatch(Survey::leads)
                 || 2 * voters.count() > membership.voters().size();
+    }
+
+    /// Raft appends the entries of one leader of a term to those of another. Members that had
+    /// different numbers of those describe the same history, so only their digests tell. Without
+    /// lost writes, the leader's digest may as well be the wrong one (decision 18).
+    private static boolean hasMixedHistories(Running member) {
+        var leader = member.state().leader();
+        return member.hasAlarm() && leader != null && member.divergedFrom().contains(leader);
     }
 
     private static String hasLostWrites(long member) {

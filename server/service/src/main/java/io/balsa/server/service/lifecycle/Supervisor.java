@@ -583,7 +583,14 @@ public final class Supervisor {
                             && (state.member().equals(state.leader())
                                     || comparedTerm >= state.term());
             return new Running(
-                    running.identity, state, running.describe(0), isCurrent, isInContact, reported);
+                    running.identity,
+                    state,
+                    running.describe(0),
+                    isCurrent,
+                    isInContact,
+                    reported,
+                    !running.log.dropped().isEmpty(),
+                    running.member.node().divergedFrom());
         }
 
         private boolean hasLeader(RaftState state) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.protobuf.ByteString;
+
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
@@ -12,6 +14,8 @@ import io.balsa.server.service.lifecycle.Deployment.Read;
 import io.balsa.server.service.lifecycle.Deployment.Way;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.PutRequest;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -174,6 +178,54 @@ class RemediesTest {
         members.advance(A_WHILE);
 
         assertThat(intact.refusal()).contains("writes are lost");
+    }
+
+    /// Raft appends the entries of one leader of a term to those of the other. The followers have
+    /// different numbers of those, which their terms do not show.
+    @Test
+    void ofTwoMembersThatHaveMixedTwoHistoriesOnlyTheLeaderGoesOn() {
+        members.cluster().expectRefusals();
+        var servers = members.three();
+        var intact = members.followers(servers).getFirst();
+        var others = servers.stream().filter(server -> !server.equals(intact)).toList();
+        members.advance(Duration.ofSeconds(1));
+        var copies = others.stream().map(SimulatedServer::copyData).toList();
+        members.await(
+                intact.running().member().node().membership().transferLeadership(intact.id()));
+        IntStream.range(0, 50).forEach(i -> new StoreClient(members, intact).put("key", "v" + i));
+        var term = intact.state().term();
+        others.forEach(SimulatedServer::crash);
+        members.separate(intact);
+        members.cluster().cutJoinRequests((from, to) -> from.equals(intact) || to.equals(intact));
+        copies.forEach(Runnable::run);
+        others.forEach(SimulatedServer::start);
+        var ahead = members.leader(others);
+        var behind = members.followers(others).getFirst();
+        assertThat(ahead.state().term()).isEqualTo(term);
+        new StoreClient(members, ahead).put("both", "v");
+        behind.crash();
+        var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("ahead")).build();
+        var _ = KVGrpc.newFutureStub(members.channel(ahead)).put(put);
+        members.advance(Duration.ofSeconds(1));
+        ahead.crash();
+        members.heal();
+        for (var member : List.of(behind, ahead)) {
+            member.start();
+            members.advance(A_WHILE);
+        }
+        assertThat(intact.state().leader()).isEqualTo(intact.id());
+        intact.crash();
+        members.advance(A_WHILE);
+        var leader = members.leader(others);
+        var follower = members.followers(others).getFirst();
+
+        members.cluster().cutJoinRequests((_, _) -> false);
+        intact.start();
+        members.advance(A_WHILE);
+
+        assertThat(List.of(intact, follower))
+                .allMatch(member -> member.refusal().contains("writes are lost"));
+        assertThat(leader.isUp()).isTrue();
     }
 
     @Test
