@@ -448,9 +448,12 @@ record Rules(Intent intent, Survey survey) {
     }
 
     /// The first request of a member that starts with a history; null if it has none, or no peers.
+    /// One that is superseded has one, even if a leader has overwritten its committed entry.
     static @Nullable Ask greeting(Intent intent, Stopped disk) {
         var addresses = new Rules(intent, Survey.NONE).others(disk.identity(), disk.membership());
-        return disk.description().getCommitted().getIndex() <= 1 || addresses.isEmpty()
+        var hasHistory =
+                disk.description().getCommitted().getIndex() > 1 || !disk.superseded().isEmpty();
+        return !hasHistory || addresses.isEmpty()
                 ? null
                 : new Ask(
                         addresses, JoinRequest.newBuilder().setCaller(disk.description()).build());

@@ -180,6 +180,36 @@ class RemediesTest {
         assertThat(intact.refusal()).contains("writes are lost");
     }
 
+    /// It forgets its committed entry when a leader overwrites that, but keeps it as a milestone.
+    @Test
+    void aMemberThatHasStoppedUnheardTellsOfLostWritesAtItsNextStart() throws Exception {
+        members.cluster().expectRefusals();
+        var servers = members.three();
+        var intact = members.leader(servers);
+        var others = members.followers(servers);
+        members.advance(Duration.ofSeconds(1));
+        var copies = others.stream().map(SimulatedServer::copyData).toList();
+        new StoreClient(members, intact).put("key", "lost");
+        members.advance(Duration.ofSeconds(2));
+        servers.forEach(SimulatedServer::crash);
+        copies.forEach(Runnable::run);
+        others.forEach(SimulatedServer::start);
+        members.advance(A_WHILE);
+        members.cluster().cutJoinRequests((from, _) -> from.equals(intact));
+        intact.start();
+        members.advance(A_WHILE);
+        assertThat(intact.refusal()).contains("writes are lost");
+        assertThat(http.get(others.getFirst(), "/cluster/health")).doesNotContain("WRITES_LOST");
+        intact.disk().powerOn();
+        new RecoveryFiles(intact.recoveryDisk()).forgetCommitted();
+
+        members.cluster().cutJoinRequests((_, _) -> false);
+        intact.start();
+        members.advance(A_WHILE);
+
+        assertThat(http.get(others.getFirst(), "/cluster/health")).contains("WRITES_LOST");
+    }
+
     /// Raft appends the entries of one leader of a term to those of the other. The followers have
     /// different numbers of those, which their terms do not show.
     @Test
