@@ -600,9 +600,7 @@ public final class Supervisor {
         private void resume(Resume decision, Survey survey) {
             var running = requireNonNull(member);
             running.member.node().trigger().requireEntry(decision.committed());
-            if (!survey.mayConflict(running.describe(0), running.member.node().state().term())) {
-                listenToPeers(running, survey);
-            }
+            listenUnlessInConflict(running, survey);
             if (!hasAsked) {
                 running.member.leadIfAlone();
             } else {
@@ -622,17 +620,19 @@ public final class Supervisor {
 
         /// One member may know that entries of this one are committed, which others have replaced.
         /// It then only takes note, and finds the conflict at its next look.
-        private void listenToPeers(Started running, Survey survey) {
+        private void listenUnlessInConflict(Started running, Survey survey) {
+            var own = running.describe(0);
+            var mayConflict = survey.mayConflict(own, running.member.node().state().term());
             var known = running.log.lastCommitted(survey.committedEntries(running.identity));
-            var recalled = running.describe(0).toBuilder().addMilestones(Survey.entry(known));
-            if (!hearsPeers && !survey.conflicts(recalled.build()).isEmpty()) {
+            var recalled = own.toBuilder().addMilestones(Survey.entry(known)).build();
+            if (!hearsPeers && (mayConflict || !survey.conflicts(recalled).isEmpty())) {
                 running.files.raiseCommitted(known);
-                return;
+            } else if (!mayConflict) {
+                // Its revision files were cut back to its snapshot, and may have had the last copy.
+                running.member.node().trigger().recallCommit(known);
+                running.member.listenToPeers();
+                hearsPeers = true;
             }
-            // Its revision files were cut back to its snapshot, and may have had the last copy.
-            running.member.node().trigger().recallCommit(known);
-            running.member.listenToPeers();
-            hearsPeers = true;
         }
 
         private void discard(String reason, boolean isReplaced) {

@@ -172,10 +172,10 @@ record Survey(
     }
 
     /// Also whether a member has an entry of `term` or a later one in the place of a committed one.
-    /// That becomes a conflict once it is committed too. Without any response, it cannot tell.
+    /// That becomes a conflict once it is committed too.
     boolean mayConflict(JoinResponse own, long term) {
         var hasHistory = own.getCommitted().getIndex() > 1 && own.getMembersCount() > 1;
-        return (hasHistory && from(own.getCluster()).findAny().isEmpty())
+        return (hasHistory && cannotTell(own))
                 || !conflicts(own).isEmpty()
                 || from(own.getCluster())
                         .filter(other -> lists(other, own.getMemberId()))
@@ -186,6 +186,17 @@ record Survey(
                         .filter(entry -> entry.getTerm() >= Math.max(term, 1))
                         .anyMatch(
                                 entry -> knownCommitted(own).anyMatch(its -> excludes(entry, its)));
+    }
+
+    /// Whether there is no response, or none from a leader whose follower may still lack its
+    /// entries. A leader calls its silent members, so it is heard even at an unknown address.
+    private boolean cannotTell(JoinResponse own) {
+        var heard = from(own.getCluster()).map(JoinResponse::getMemberId).toList();
+        return heard.isEmpty()
+                || from(own.getCluster())
+                        .filter(other -> lists(other, own.getMemberId()))
+                        .map(JoinResponse::getLeaderId)
+                        .anyMatch(id -> id != 0 && id != own.getMemberId() && !heard.contains(id));
     }
 
     /// Whether two members of a cluster know different entries to be committed, or have entries of

@@ -147,6 +147,19 @@ class SurveyTest {
                 .isFalse();
     }
 
+    @Test
+    void aFollowerThatLagsDoesNotSpeakForItsLeader() {
+        var own = cluster(1, "a").setMemberId(1).setCommitted(entry(2, 100));
+        own.addMembersBuilder().setId(2);
+        var follower = cluster(1, "a").setMemberId(2).setLast(entry(2, 50)).setLeaderId(3);
+        var leader = follower.clone().setMemberId(3).setLast(entry(3, 101));
+        var both = Survey.NONE.with(List.of(follower.build(), leader.build()), List.of(), 0);
+
+        assertThat(surveyOf(follower).mayConflict(own.build(), 2)).isTrue();
+        assertThat(both.mayConflict(own.build(), 2)).isFalse();
+        assertThat(surveyOf(follower.setLeaderId(1)).mayConflict(own.build(), 2)).isFalse();
+    }
+
     /// Figure 8 of the Raft paper: term 4 has committed an entry of term 2.
     @Test
     void anEntryOfAFormerLeaderDoesNotConflict() {
