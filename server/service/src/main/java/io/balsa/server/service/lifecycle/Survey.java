@@ -35,6 +35,7 @@ import java.util.stream.Stream;
 ///
 /// @param action what they were asked; null if nothing has been asked for this decision
 /// @param responses also the descriptions of members that have called this process
+/// @param isHeard whether any response is to the request, so that another process has read that
 /// @param damaged what members with damaged data say beside their error
 /// @param problems why there is no response, by address
 /// @param rejection an error that repeating the request would not change; empty if there is none
@@ -43,13 +44,14 @@ import java.util.stream.Stream;
 record Survey(
         @Nullable Action action,
         List<JoinResponse> responses,
+        boolean isHeard,
         List<JoinResponse> damaged,
         SortedMap<String, String> problems,
         String rejection,
         List<JoinResponse> earlier,
         long waitedNanos) {
     static final Survey NONE =
-            new Survey(null, List.of(), List.of(), new TreeMap<>(), "", List.of(), 0);
+            new Survey(null, List.of(), false, List.of(), new TreeMap<>(), "", List.of(), 0);
 
     private static final String NO_RESPONSE = "no response";
 
@@ -133,7 +135,15 @@ record Survey(
                 rejection = isFinal ? response.getError() : rejection;
             }
         }
-        return new Survey(action, responses, damaged, problems, rejection, List.of(), 0);
+        return new Survey(
+                action,
+                responses,
+                !responses.isEmpty(),
+                damaged,
+                problems,
+                rejection,
+                List.of(),
+                0);
     }
 
     /// Empty if the response can be used.
@@ -188,15 +198,16 @@ record Survey(
                                 entry -> knownCommitted(own).anyMatch(its -> excludes(entry, its)));
     }
 
-    /// Whether there is no response, or none from a leader whose follower may still lack its
-    /// entries. A leader calls its silent members, so it is heard even at an unknown address.
+    /// A caller that has not heard of this member's history may have elected a leader since, and a
+    /// follower may still lack the entries of its leader. A leader calls its silent members, so it
+    /// shows its own history even from an unknown address.
     private boolean cannotTell(JoinResponse own) {
-        var heard = from(own.getCluster()).map(JoinResponse::getMemberId).toList();
-        return heard.isEmpty()
+        var known = from(own.getCluster()).map(JoinResponse::getMemberId).toList();
+        return from(own.getCluster()).noneMatch(other -> isHeard || leads(other))
                 || from(own.getCluster())
                         .filter(other -> lists(other, own.getMemberId()))
                         .map(JoinResponse::getLeaderId)
-                        .anyMatch(id -> id != 0 && id != own.getMemberId() && !heard.contains(id));
+                        .anyMatch(id -> id != 0 && id != own.getMemberId() && !known.contains(id));
     }
 
     /// Whether two members of a cluster know different entries to be committed, or have entries of
@@ -265,13 +276,14 @@ record Survey(
     /// A copy with what the supervisor knows besides.
     Survey with(List<JoinResponse> callers, List<JoinResponse> earlier, long waitedNanos) {
         var all = Stream.concat(responses.stream(), callers.stream()).toList();
-        return new Survey(action, all, damaged, problems, rejection, earlier, waitedNanos);
+        return new Survey(action, all, isHeard, damaged, problems, rejection, earlier, waitedNanos);
     }
 
     /// A copy without the responses of one member.
     Survey without(Identity member) {
         var others = responses.stream().filter(each -> !isFrom(each, member)).toList();
-        return new Survey(action, others, damaged, problems, rejection, earlier, waitedNanos);
+        return new Survey(
+                action, others, isHeard, damaged, problems, rejection, earlier, waitedNanos);
     }
 
     static boolean isFrom(JoinResponse response, Identity member) {
@@ -292,6 +304,7 @@ record Survey(
         return new Survey(
                 action,
                 responses.stream().filter(fits).toList(),
+                isHeard,
                 damaged,
                 all,
                 rejection,

@@ -180,6 +180,27 @@ class RemediesTest {
         assertThat(intact.refusal()).contains("writes are lost");
     }
 
+    /// They do not know of its writes, so they go on to elect a leader without them.
+    @Test
+    void aMemberIgnoresPeersThatCallItButDoNotHearIt() {
+        members.cluster().expectRefusals();
+        var servers = members.three();
+        var intact = members.leader(servers);
+        var others = members.followers(servers);
+        members.advance(Duration.ofSeconds(1));
+        var copies = others.stream().map(SimulatedServer::copyData).toList();
+        IntStream.range(0, 50).forEach(i -> new StoreClient(members, intact).put("key", "v" + i));
+        members.advance(Duration.ofSeconds(2));
+        servers.forEach(SimulatedServer::crash);
+        copies.forEach(Runnable::run);
+        members.cluster().cutJoinRequests((from, _) -> from.equals(intact));
+
+        servers.forEach(SimulatedServer::start);
+        members.runUntil(() -> !intact.isUp() || intact.state().leader() != null);
+
+        assertThat(intact.refusal()).contains("writes are lost");
+    }
+
     /// It forgets its committed entry when a leader overwrites that, but keeps it as a milestone.
     @Test
     void aMemberThatHasStoppedUnheardTellsOfLostWritesAtItsNextStart() throws Exception {

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Which of two clusters prevails, and when two histories may conflict.
 class SurveyTest {
@@ -153,10 +154,9 @@ class SurveyTest {
         own.addMembersBuilder().setId(2);
         var follower = cluster(1, "a").setMemberId(2).setLast(entry(2, 50)).setLeaderId(3);
         var leader = follower.clone().setMemberId(3).setLast(entry(3, 101));
-        var both = Survey.NONE.with(List.of(follower.build(), leader.build()), List.of(), 0);
 
         assertThat(surveyOf(follower).mayConflict(own.build(), 2)).isTrue();
-        assertThat(both.mayConflict(own.build(), 2)).isFalse();
+        assertThat(surveyOf(follower, leader).mayConflict(own.build(), 2)).isFalse();
         assertThat(surveyOf(follower.setLeaderId(1)).mayConflict(own.build(), 2)).isFalse();
     }
 
@@ -186,8 +186,9 @@ class SurveyTest {
         return Survey.entry(new EntryId(term, index));
     }
 
-    private static Survey surveyOf(JoinResponse.Builder other) {
-        return Survey.NONE.with(List.of(other.build()), List.of(), 0);
+    private static Survey surveyOf(JoinResponse.Builder... others) {
+        var responses = Stream.of(others).map(JoinResponse.Builder::build).toList();
+        return new Survey(null, responses, true, List.of(), new TreeMap<>(), "", List.of(), 0);
     }
 
     private static JoinResponse.Builder cluster(long id, String member) {
