@@ -92,14 +92,14 @@ public final class FileDisk implements Disk {
         }
     }
 
-    /// Creates a directory and its parents, durably.
+    /// Creates a directory and its parents, durably. Another process may be doing the same.
     public static void createDirectory(Path directory) throws IOException {
         var above = directory.getParent();
         if (Files.isDirectory(directory) || above == null) {
             return;
         }
         createDirectory(above);
-        Files.createDirectory(directory, forOwner(above, "rwx------"));
+        Files.createDirectories(directory, forOwner(above, "rwx------"));
         sync(above);
     }
 

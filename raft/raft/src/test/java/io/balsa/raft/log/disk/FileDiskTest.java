@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.Executors;
 
 class FileDiskTest {
     @TempDir private Path temporary;
@@ -32,6 +34,28 @@ class FileDiskTest {
             file.read(0, content);
             assertThat(content.hasRemaining()).isFalse();
             assertThat(content.array()).containsOnly(0);
+        }
+    }
+
+    @Test
+    void createsDirectoriesAtOnceThatShareMissingParents() throws Exception {
+        var together = new CyclicBarrier(2);
+        var other = Executors.newSingleThreadExecutor();
+        try {
+            for (var round = 0; round < 50; round++) {
+                var data = temporary.resolve(round + "/x/y/data");
+                var first =
+                        other.submit(() -> {
+                            together.await();
+                            return FileDisk.open(data.resolve("1"));
+                        });
+                together.await();
+                FileDisk.open(data.resolve("2"));
+
+                assertThat(first.get().list()).isEmpty();
+            }
+        } finally {
+            other.shutdown();
         }
     }
 
