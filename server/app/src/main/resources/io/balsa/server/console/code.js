@@ -65,13 +65,15 @@ export function TextEditor({label, text, onInput, format, onFormat, validation, 
                 value: text,
                 theme: 'balsa',
                 screenReaderLabel: label,
-                autofocus: takesFocus,
                 lineNumbers: true,
                 lineWrapping: true,
                 lineSeparator: '\n', // Keeps carriage returns.
                 extraKeys: {Tab: false, 'Shift-Tab': false}, // They move the focus.
             });
             editor.current.on('changes', changed => listener.current(changed.getValue()));
+            if (takesFocus) {
+                editor.current.focus(); // With its option `autofocus`, it drops what is typed until a timer has run.
+            }
         }
     }, [isLoaded]);
     useLayoutEffect(() => editor.current?.setOption('mode', MODES[format] ?? 'text/plain'), [isLoaded, format]);

@@ -291,6 +291,26 @@ class ConsoleIT {
     }
 
     @Test
+    void takesWhatIsTypedAsSoonAsTheEditorAppears() throws Exception {
+        put("prompt", "stored");
+        var page = open("keys?key=prompt");
+        page.await("named('Edit')");
+        page.evaluate(
+                """
+                new MutationObserver((_, observer) => {
+                    if (field('Value')) {
+                        observer.disconnect();
+                        document.execCommand('insertText', false, 'typed, ');
+                    }
+                }).observe(document.body, {childList: true, subtree: true})\
+                """);
+
+        page.press("Edit");
+
+        page.awaitText("typed, stored");
+    }
+
+    @Test
     void showsAndCopiesValuesUnaltered() throws Exception {
         var json = "{\"id\":9007199254740993,\"2\":1.50,\"1\":1e400,\"1\":\"\\u0041\"}";
         put("exact/json", json);
