@@ -81,7 +81,7 @@ public record SlowDisksAreInvisible(SimulatedCluster cluster, RandomGenerator ra
     /// may still be busy with its last slow write.
     private boolean areAllWell() {
         return cluster.isHealthy()
-                && cluster.activeMembers().stream().noneMatch(this::isProbed)
+                && cluster.activeMembers().stream().noneMatch(this::awaitsResend)
                 && cluster.activeMembers().stream()
                         .allMatch(member ->
                                 member.state().disk() == DiskState.WRITABLE
@@ -90,11 +90,16 @@ public record SlowDisksAreInvisible(SimulatedCluster cluster, RandomGenerator ra
                                         && member.running().member().store().refusal() == null);
     }
 
-    /// A follower gets no entries until a probe that the network has lost is sent again.
-    private boolean isProbed(SimulatedServer member) {
+    /// A follower gets no entries until a lost probe or append is sent again.
+    private boolean awaitsResend(SimulatedServer member) {
         var leader = cluster.leader();
-        var follower = leader == null ? null : leader.state().followers().get(member.id());
-        return follower != null && follower.progress().phase() == Phase.PROBING;
+        if (leader == null) {
+            return false;
+        }
+        var follower = leader.state().followers().get(member.id());
+        return follower != null
+                && (follower.progress().phase() == Phase.PROBING
+                        || follower.progress().matchedIndex() < leader.state().commitIndex());
     }
 
     private boolean needsSnapshot(SimulatedServer slow) {
