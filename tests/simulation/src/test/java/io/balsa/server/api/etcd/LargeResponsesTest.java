@@ -97,6 +97,7 @@ class LargeResponsesTest {
     void aWriteWaitsOnlySoLongForTheMemoryOfItsResponse() {
         var payer = new Classification("a", true, Reserve.NONE);
         var ledger = new Ledger(64 << 20);
+        var connection = ledger.newPayer(payer); // The ledger forgets an owner that has none.
         while (ledger.newPayer(payer).budget(Account.RESPONSES).reservation().add(10_000)) {
             // Other calls take the whole share.
         }
@@ -109,7 +110,7 @@ class LargeResponsesTest {
 
                     @Override
                     public MemoryBudget budget(Account account) {
-                        return ledger.newPayer(payer).budget(account);
+                        return connection.budget(account);
                     }
                 };
         var member = server.running().member();
