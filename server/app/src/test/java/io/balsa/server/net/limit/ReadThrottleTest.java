@@ -6,6 +6,8 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.util.concurrent.MockTicker;
+import io.netty.util.concurrent.Ticker;
 
 import org.junit.jupiter.api.Test;
 
@@ -59,16 +61,16 @@ class ReadThrottleTest {
     }
 
     private Connection connect(String owner) {
-        var channel = new EmbeddedChannel();
-        channel.freezeTime();
+        var clock = Ticker.newMockTicker(); // All begin at the same time.
+        var channel = EmbeddedChannel.builder().ticker(clock).build();
         var throttle = new ReadThrottle(pauses, owner);
         channel.pipeline().addFirst(throttle);
-        return new Connection(channel, throttle);
+        return new Connection(channel, clock, throttle);
     }
 
-    private record Connection(EmbeddedChannel channel, ReadThrottle throttle) {
+    private record Connection(EmbeddedChannel channel, MockTicker clock, ReadThrottle throttle) {
         boolean isReadAfter(long millis) {
-            channel.advanceTimeBy(millis, MILLISECONDS);
+            clock.advance(millis, MILLISECONDS);
             channel.runPendingTasks();
             return channel.config().isAutoRead();
         }
