@@ -47,6 +47,18 @@ class RemediesTest {
         assertThat(deployment.readAll(member)).containsOnly(Read.RIGHT);
     }
 
+    /// Returns what puts the copies back. That loses later writes, so members may refuse to go on.
+    private Runnable copyMajority(List<SimulatedServer> majority) {
+        members.cluster().expectRefusals();
+        members.advance(Duration.ofSeconds(1));
+        var copies = majority.stream().map(SimulatedServer::copyData).toList();
+        return () -> copies.forEach(Runnable::run);
+    }
+
+    private void putFifty(SimulatedServer member) {
+        IntStream.range(0, 50).forEach(i -> new StoreClient(members, member).put("key", "v" + i));
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"IDS", "LIST"})
     void aMemberThatHasFoundedAgainStopsAndKeepsItsData(Way way) throws Exception {
@@ -156,20 +168,18 @@ class RemediesTest {
     /// It has purged the entries in which the logs differ, so Raft does not notice.
     @Test
     void aFollowerWithAnotherHistoryStopsThoughItsFirstRequestsToTheLeaderAreLost() {
-        members.cluster().expectRefusals();
         var servers = members.three();
         var intact = members.leader(servers);
         var others = members.followers(servers);
-        members.advance(Duration.ofSeconds(1));
-        var copies = others.stream().map(SimulatedServer::copyData).toList();
-        IntStream.range(0, 50).forEach(i -> new StoreClient(members, intact).put("key", "v" + i));
+        var olderCopies = copyMajority(others);
+        putFifty(intact);
         var trigger = intact.running().member().node().trigger();
         trigger.purge(members.await(trigger.snapshot()).index());
         members.advance(Duration.ofSeconds(2));
         others.forEach(SimulatedServer::crash);
         members.advance(A_WHILE);
         members.cluster().cutJoinRequests((from, to) -> from.equals(intact) || to.equals(intact));
-        copies.forEach(Runnable::run);
+        olderCopies.run();
         others.forEach(SimulatedServer::start);
         members.advance(A_WHILE);
         assertThat(intact.state().leader()).isNotNull().isNotEqualTo(intact.id());
@@ -183,16 +193,14 @@ class RemediesTest {
     /// They do not know of its writes, so they go on to elect a leader without them.
     @Test
     void aMemberIgnoresPeersThatCallItButDoNotHearIt() {
-        members.cluster().expectRefusals();
         var servers = members.three();
         var intact = members.leader(servers);
         var others = members.followers(servers);
-        members.advance(Duration.ofSeconds(1));
-        var copies = others.stream().map(SimulatedServer::copyData).toList();
-        IntStream.range(0, 50).forEach(i -> new StoreClient(members, intact).put("key", "v" + i));
+        var olderCopies = copyMajority(others);
+        putFifty(intact);
         members.advance(Duration.ofSeconds(2));
         servers.forEach(SimulatedServer::crash);
-        copies.forEach(Runnable::run);
+        olderCopies.run();
         members.cluster().cutJoinRequests((from, _) -> from.equals(intact));
 
         servers.forEach(SimulatedServer::start);
@@ -204,16 +212,14 @@ class RemediesTest {
     /// It forgets its committed entry when a leader overwrites that, but keeps it as a milestone.
     @Test
     void aMemberThatHasStoppedUnheardTellsOfLostWritesAtItsNextStart() throws Exception {
-        members.cluster().expectRefusals();
         var servers = members.three();
         var intact = members.leader(servers);
         var others = members.followers(servers);
-        members.advance(Duration.ofSeconds(1));
-        var copies = others.stream().map(SimulatedServer::copyData).toList();
+        var olderCopies = copyMajority(others);
         new StoreClient(members, intact).put("key", "lost");
         members.advance(Duration.ofSeconds(2));
         servers.forEach(SimulatedServer::crash);
-        copies.forEach(Runnable::run);
+        olderCopies.run();
         others.forEach(SimulatedServer::start);
         members.advance(A_WHILE);
         members.cluster().cutJoinRequests((from, _) -> from.equals(intact));
@@ -235,20 +241,18 @@ class RemediesTest {
     /// different numbers of those, which their terms do not show.
     @Test
     void ofTwoMembersThatHaveMixedTwoHistoriesOnlyTheLeaderGoesOn() {
-        members.cluster().expectRefusals();
         var servers = members.three();
         var intact = members.followers(servers).getFirst();
         var others = servers.stream().filter(server -> !server.equals(intact)).toList();
-        members.advance(Duration.ofSeconds(1));
-        var copies = others.stream().map(SimulatedServer::copyData).toList();
+        var olderCopies = copyMajority(others);
         members.await(
                 intact.running().member().node().membership().transferLeadership(intact.id()));
-        IntStream.range(0, 50).forEach(i -> new StoreClient(members, intact).put("key", "v" + i));
+        putFifty(intact);
         var term = intact.state().term();
         others.forEach(SimulatedServer::crash);
         members.separate(intact);
         members.cluster().cutJoinRequests((from, to) -> from.equals(intact) || to.equals(intact));
-        copies.forEach(Runnable::run);
+        olderCopies.run();
         others.forEach(SimulatedServer::start);
         var ahead = members.leader(others);
         var behind = members.followers(others).getFirst();
@@ -288,15 +292,14 @@ class RemediesTest {
         var witness = members.leader(servers);
         var unaware = members.followers(servers).getFirst();
         var older = members.followers(servers).subList(1, 4);
-        members.advance(Duration.ofSeconds(2));
-        var copies = older.stream().map(SimulatedServer::copyData).toList();
+        members.advance(Duration.ofSeconds(1));
+        var olderCopies = copyMajority(older);
         new StoreClient(members, witness).put("key", "lost");
         members.await(() -> unaware.state().log().durableIndex() == witness.state().commitIndex());
         unaware.crash();
         members.advance(Duration.ofSeconds(2));
         servers.forEach(SimulatedServer::crash);
-        members.cluster().expectRefusals();
-        copies.forEach(Runnable::run);
+        olderCopies.run();
         older.forEach(SimulatedServer::start);
         members.advance(A_WHILE);
         var leader = members.leader(older);
@@ -326,7 +329,7 @@ class RemediesTest {
         members.advance(Duration.ofSeconds(1));
         others.getFirst().crash();
         var olderCopy = others.getLast().copyData();
-        IntStream.range(0, 50).forEach(i -> new StoreClient(members, leader).put("key", "v" + i));
+        putFifty(leader);
         members.advance(Duration.ofSeconds(2));
         servers.forEach(SimulatedServer::crash);
         olderCopy.run();
