@@ -7,8 +7,12 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 
+import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +24,9 @@ public final class RequestProxy implements ClientInterceptor {
     private final SimulatedApiClient process;
     private final Set<MethodDescriptor<?, ?>> heldMethods = new HashSet<>();
     private final Set<MethodDescriptor<?, ?>> unknownMethods = new HashSet<>();
-    private final List<Object> held = new ArrayList<>();
+
+    /// The requests of each call.
+    private final List<List<?>> held = new ArrayList<>();
 
     public RequestProxy(SimulatedApiClient process) {
         this.process = process;
@@ -46,9 +52,14 @@ public final class RequestProxy implements ClientInterceptor {
         unknownMethods.add(method);
     }
 
-    /// The requests of a type that were held back, oldest first.
+    /// The requests of a type that were held back, oldest first. One is forgotten when its
+    /// connection is refused, because the client then knows that it was never sent.
     public <Q> List<Q> held(Class<Q> type) {
-        return held.stream().filter(type::isInstance).map(type::cast).toList();
+        return held.stream()
+                .flatMap(List::stream)
+                .filter(type::isInstance)
+                .map(type::cast)
+                .toList();
     }
 
     @Override
@@ -60,10 +71,27 @@ public final class RequestProxy implements ClientInterceptor {
         if (!heldMethods.contains(method)) {
             return next.newCall(method, options);
         }
+        var requests = new ArrayList<Q>();
+        held.add(requests);
         return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
             @Override
+            public void start(Listener<A> listener, Metadata headers) {
+                super.start(
+                        new SimpleForwardingClientCallListener<>(listener) {
+                            @Override
+                            public void onClose(Status status, Metadata trailers) {
+                                if (status.getCause() instanceof ConnectException) {
+                                    requests.clear();
+                                }
+                                super.onClose(status, trailers);
+                            }
+                        },
+                        headers);
+            }
+
+            @Override
             public void sendMessage(Q request) {
-                held.add(request);
+                requests.add(request);
             }
 
             @Override

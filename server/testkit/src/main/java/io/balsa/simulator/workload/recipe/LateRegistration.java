@@ -49,20 +49,24 @@ final class LateRegistration {
     }
 
     private void awaitPut() {
-        var held = proxy.held(PutRequest.class);
-        if (held.isEmpty()) {
+        if (proxy.held(PutRequest.class).isEmpty()) {
             client.startAfter(POLL_NANOS, this::awaitPut);
         } else {
             proxy.pass(KVGrpc.getPutMethod());
-            client.startAfter(DELAY_NANOS, () -> deliver(held.getFirst()));
+            client.startAfter(DELAY_NANOS, this::deliver);
         }
     }
 
-    private void deliver(PutRequest late) {
+    private void deliver() {
+        var held = proxy.held(PutRequest.class);
+        if (held.isEmpty()) {
+            proxy.pass(LeaseGrpc.getLeaseRevokeMethod());
+            return;
+        }
         context.call(
                 client,
                 KVGrpc.getPutMethod(),
-                late,
+                held.getFirst(),
                 (response, _) -> {
                     if (response != null) {
                         context.world().count("recipes: a late registration is applied");
