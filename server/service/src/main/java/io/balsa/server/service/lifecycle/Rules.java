@@ -267,7 +267,9 @@ record Rules(Intent intent, Survey survey) {
             survey.earlier().stream()
                     .filter(response -> !response.getIsForming())
                     .flatMap(Survey::addresses)
-                    .forEach(address -> addresses.add(Address.parse(address)));
+                    .map(Address::parse)
+                    .filter(intent.address()::canReach)
+                    .forEach(addresses::add);
             addresses.remove(intent.address());
             return new Ask(addresses, DESCRIBE);
         }

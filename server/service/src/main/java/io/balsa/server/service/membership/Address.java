@@ -49,6 +49,11 @@ public record Address(String host, int port) {
         return host.matches("localhost|::1|127(\\.\\d+){3}");
     }
 
+    /// False if `other` is meant for another machine's own use.
+    public boolean canReach(Address other) {
+        return isLoopback() || !other.isLoopback();
+    }
+
     public Address withPort(int other) {
         return new Address(host, other);
     }

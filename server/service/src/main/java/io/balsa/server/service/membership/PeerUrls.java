@@ -60,7 +60,7 @@ public record PeerUrls(List<String> urls) {
     public List<PeerListener> listeners(Address address) {
         var isMoved = !address().equals(address);
         return urls.stream()
-                .filter(url -> !addressOf(url).isLoopback() || address().isLoopback())
+                .filter(url -> address().canReach(addressOf(url)))
                 .map(url ->
                         new PeerListener(
                                 (isMoved ? address : addressOf(url)).peerAddress(),
