@@ -699,7 +699,9 @@ record Rules(Intent intent, Survey survey) {
         }
         return ("this member is superseded: cluster %x, with members at %s, %s. It has stopped"
                         + " serving, and has kept its data. Save that with 'balsa data salvage' if"
-                        + " you need it. Then empty the data directory, and join that cluster")
+                        + " you need it. Then empty the data directory, and join that cluster. If"
+                        + " its data is the one to keep, stop and empty all members instead, and"
+                        + " restore the saved file")
                 .formatted(
                         other.getCluster(),
                         Survey.addresses(other).toList(),
