@@ -107,9 +107,10 @@ final class HealthAssessment {
                     Kind.SEPARATE_CLUSTERS,
                     state.member(),
                     "is alone in its cluster, and its configured peers serve another one",
-                    "Each restore and each cluster.force_new creates a cluster. Keep one, stop the"
-                            + " others, move their data away, and let their members join it. Writes"
-                            + " to the others are lost, unless 'balsa data salvage' saves them.");
+                    "A first start alone, a restore and cluster.force_new each create a cluster."
+                            + " Keep one, stop the others, move their data away, and let their"
+                            + " members join it. Writes to the others are lost, unless 'balsa data"
+                            + " salvage' saves them.");
         }
         members.forEach(this::checkState);
         view.reports().forEach(this::checkReport);
