@@ -81,6 +81,9 @@ class BackupCommandIT {
         assertThat(fail("backup", "verify", "--from", url)).contains("needs a key file");
         assertThat(fail("backup", "verify", "--from", url, "--key-file", newKeyFile("other")))
                 .contains("not written with this key");
+        var into = "--data-dir=" + directory.resolve("partial");
+        assertThat(fail("restore", url, into, "--partial", "--key-file", newKeyFile("other")))
+                .contains("check the key");
 
         restoreAndJoin(url, key);
 

@@ -214,7 +214,7 @@ public final class RestorePoint implements StoreContent {
 
     private void finish(ObjectName last) throws IOException {
         if (last.equals(ObjectName.ROOT)) {
-            throw new IOException("no object of it can be read");
+            throw new IOException("no object of it can be read: if it is encrypted, check the key");
         }
         if (!auths.containsKey(authRevision)) {
             lack("changes of the users and roles", timeline.path(Kind.CHANGES, last));
