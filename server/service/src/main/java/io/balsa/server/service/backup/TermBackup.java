@@ -20,6 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -291,7 +292,12 @@ final class TermBackup {
     }
 
     private void onFailure(String work, Throwable failure) {
-        failures.warn(work, "cannot %s; retrying: %s".formatted(work, FailureCauses.of(failure)));
+        var cause = FailureCauses.of(failure);
+        var remedy =
+                cause instanceof FileSystemException
+                        ? ". Check that this member may read and write at backup.url"
+                        : "";
+        failures.warn(work, "cannot %s; retrying: %s%s".formatted(work, cause, remedy));
     }
 
     private void onSuccess(String work) {
