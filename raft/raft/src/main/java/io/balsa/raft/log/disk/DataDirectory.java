@@ -165,6 +165,10 @@ public final class DataDirectory implements AutoCloseable {
                 || isDiscarded(path)) {
             return;
         }
+        if (isUnfinished(path)) {
+            throw new IOException(
+                    "a restore into %s was interrupted: run it again".formatted(path));
+        }
         var unknown = content(path);
         if (!unknown.isEmpty()) {
             throw new IOException(

@@ -298,7 +298,7 @@ class DataDirectoryTest {
     void rejectsContentThatACrashLeftIncompleteUntilItIsCreatedAgain() throws IOException {
         Files.createDirectories(path.resolve("balsa-unfinished/snapshots"));
         Files.createDirectories(path.resolve("log/moved"));
-        assertThatThrownBy(this::openAndClose).hasMessageContaining("balsa-unfinished");
+        assertThatThrownBy(this::openAndClose).hasMessageContaining("run it again");
 
         DataDirectory.create(path, CLUSTER, MemberId.of(1), DataDirectoryTest::writeALog);
 
