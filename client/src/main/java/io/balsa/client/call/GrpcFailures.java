@@ -44,6 +44,9 @@ public final class GrpcFailures {
     /// What gRPC says when a port does not speak HTTP/2.
     private static final String NO_HTTP_2 = "First received frame was not SETTINGS";
 
+    /// What it says when a TLS port does not offer HTTP/2, as while a member waits for its cluster.
+    private static final String NO_ALPN = "Failed ALPN negotiation";
+
     private GrpcFailures() {}
 
     /// Classifies a failed gRPC call.
@@ -133,6 +136,9 @@ public final class GrpcFailures {
         if (status.getCode() == Status.Code.UNIMPLEMENTED) {
             return "%s: call not implemented: is that the client port?".formatted(endpoint);
         }
+        if (offersNoHttp2(status)) {
+            return "%s: no gRPC yet: see its /health".formatted(endpoint);
+        }
         var cause = status.getCause();
         if (cause instanceof UnknownHostException) {
             return "%s: unknown host".formatted(endpoint);
@@ -201,8 +207,12 @@ public final class GrpcFailures {
     private static boolean mayHaveBeenApplied(Status status) {
         return switch (status.getCode()) {
             case INVALID_ARGUMENT, UNIMPLEMENTED, UNAUTHENTICATED, PERMISSION_DENIED -> false;
-            default -> !wasNeverSent(status.getCause());
+            default -> !wasNeverSent(status.getCause()) && !offersNoHttp2(status);
         };
+    }
+
+    private static boolean offersNoHttp2(Status status) {
+        return requireNonNullElse(status.getDescription(), "").startsWith(NO_ALPN);
     }
 
     private static boolean wasNeverSent(@Nullable Throwable cause) {

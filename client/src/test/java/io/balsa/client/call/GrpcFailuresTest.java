@@ -102,6 +102,17 @@ class GrpcFailuresTest {
     }
 
     @Test
+    void aTlsPortWithoutHttp2MayBeWaitingForItsCluster() {
+        var words = "Failed ALPN negotiation: Unable to find compatible protocol\nChannel Pipeline";
+        var refused = Status.UNAVAILABLE.withDescription(words);
+
+        var failure = GrpcFailures.of(refused.asRuntimeException(), MEMBER, true);
+
+        assertThat(failure).hasMessage(MEMBER + ": no gRPC yet: see its /health");
+        assertThat(failure.mayHaveBeenApplied()).isFalse();
+    }
+
+    @Test
     void aFailureToConnectChangedNothing() {
         var refused = Status.UNAVAILABLE.withCause(new ConnectException("refused"));
 
