@@ -21,6 +21,7 @@ import io.balsa.client.admin.MemberStatus.Role;
 import io.balsa.client.call.FailureCauses;
 import io.balsa.client.recipes.Recipes;
 import io.balsa.client.users.AsyncUsers;
+import io.balsa.tls.TlsFailures;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.v1.AdminServiceGrpc;
 import io.grpc.LoadBalancerRegistry;
@@ -30,9 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.PrintWriter;
 import java.io.Writer;
-import java.net.ConnectException;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -64,7 +63,7 @@ public final class CommandLineClient implements AutoCloseable {
     private final ProgressBar waiting;
     private final Duration timeout;
     private final long retryEndNanos;
-    private final AtomicBoolean wasRefused = new AtomicBoolean();
+    private final AtomicBoolean mayBeStarting = new AtomicBoolean();
     private boolean hasRetried;
     private @Nullable Endpoint clusterMember;
 
@@ -312,7 +311,7 @@ public final class CommandLineClient implements AutoCloseable {
     /// starting and there is time for another attempt.
     public boolean pauseBeforeRetry() {
         var leftNanos = retryEndNanos - System.nanoTime();
-        if (!wasRefused.getAndSet(false) || leftNanos < 2 * RETRY_PAUSE.toNanos()) {
+        if (!mayBeStarting.getAndSet(false) || leftNanos < 2 * RETRY_PAUSE.toNanos()) {
             return false;
         }
         hasRetried = true;
@@ -326,11 +325,10 @@ public final class CommandLineClient implements AutoCloseable {
                 .withTimeout(time)
                 .status(endpoint)
                 .whenComplete((_, thrown) -> {
-                    for (var cause = thrown; cause != null; cause = cause.getCause()) {
-                        if (cause instanceof ConnectException
-                                || cause instanceof UnknownHostException) {
-                            wasRefused.set(true);
-                        }
+                    if (thrown != null
+                            && FailureCauses.isCall(thrown, FailureReason.UNREACHABLE)
+                            && TlsFailures.explain(thrown).isEmpty()) {
+                        mayBeStarting.set(true);
                     }
                 });
     }

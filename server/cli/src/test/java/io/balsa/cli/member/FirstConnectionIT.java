@@ -38,6 +38,24 @@ class FirstConnectionIT {
                 .isNotEqualTo(ExitCode.UNREACHABLE);
     }
 
+    /// A member that waits for its cluster closes the connections of gRPC clients.
+    @Test
+    void aCommandWithATimeoutWaitsForAMemberThatClosesItsConnections() throws Exception {
+        var port = FreePorts.choose(1).getFirst();
+        var endpoint = "127.0.0.1:" + port;
+        CompletableFuture<CliRunner.Outcome> outcome;
+        try (var waiting = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            outcome =
+                    CompletableFuture.supplyAsync(
+                            () -> CliRunner.run("put", "a", "1", "-e", endpoint, "--timeout", "1m"),
+                            Thread::startVirtualThread);
+            waiting.accept().close();
+        }
+        cluster.alone(Map.of("http.listen_addr", endpoint));
+
+        assertThat(outcome.get().exitCode()).as(outcome.get().err()).isZero();
+    }
+
     @Test
     void theTimeoutEndsAConnectionToASilentMember() throws Exception {
         try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
