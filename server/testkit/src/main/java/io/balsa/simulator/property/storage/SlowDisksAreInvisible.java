@@ -39,6 +39,10 @@ public record SlowDisksAreInvisible(SimulatedCluster cluster, RandomGenerator ra
     private static final long STALL_NANOS =
             MILLISECONDS.toNanos(ClusterSettings.ELECTION_MILLIS_MAX);
 
+    /// A leader that was slow during the faults may hand over for this long after them. If its
+    /// successor's disk hangs at that very moment, it cannot store its vote, and no one leads.
+    private static final long HANDOVER_NANOS = 2 * STALL_NANOS;
+
     private static final long RECOVERY_NANOS = 60_000_000_000L;
 
     private static final ByteString KEY = ByteString.copyFromUtf8("storage/slow");
@@ -46,6 +50,7 @@ public record SlowDisksAreInvisible(SimulatedCluster cluster, RandomGenerator ra
     @Override
     public void check() {
         var world = cluster.world();
+        world.runFor(HANDOVER_NANOS);
         new EveryoneIsServed(cluster).await(List::of);
         if (!world.runUntil(this::areAllWell, RECOVERY_NANOS)) {
             world.fail(getClass(), "a member does not recover from the faults");
