@@ -27,6 +27,7 @@ import io.grpc.Status;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,6 +50,9 @@ public final class MembershipWorkload implements Workload {
 
     /// A late `MemberAdd` would add the address of a removed member again, under a new id.
     private final Set<MemberId> irremovable = new TreeSet<>();
+
+    /// The machines that have learned their id, though they may have lost their disk since.
+    private final List<SimulatedServer> joined = new ArrayList<>();
 
     /// The machine that is set up to join next.
     private @Nullable SimulatedServer joiner;
@@ -188,16 +192,18 @@ public final class MembershipWorkload implements Workload {
     /// @param way names the present machines, since all earlier ones may leave before it has joined
     private void join(
             SimulatedServer machine, Supplier<Map<String, String>> way, Runnable onJoined) {
-        var identity = machine.identity();
         var usual = context.settings().of(machine.id().value(), 0);
         usual.put("node.name", machine.config().name()); // An upgrade may have renamed it.
-        if (identity != null) {
+        if (machine.identity() != null || joined.contains(machine)) {
             machine.listenToIdentity(_ -> {});
             context.world().count("membership: a process has joined");
             machine.configure(usual);
             onJoined.run();
         } else if (cluster.members().contains(machine)) {
-            machine.listenToIdentity(learned -> joins.onJoined(machine, learned));
+            machine.listenToIdentity(learned -> {
+                joined.add(machine);
+                joins.onJoined(machine, learned);
+            });
             if (context.oneIn(10)) {
                 machine.crash();
             }
