@@ -63,10 +63,11 @@ import java.util.stream.Stream;
 /// ## Why discovery never founds a second cluster
 ///
 /// An address that does not respond may have data, so it prevents a founding. So does every member
-/// of a cluster that this process has ever seen. Two foundings can still overlap, if the member
-/// that bootstraps loses its disk or the processes resolve a name differently. But a process stores
-/// one identity, and a cluster commits nothing without all its initial members. So at most one of
-/// two clusters with a common member forms, and the members of the other discard their data.
+/// of a cluster that this process has ever seen, unless at another machine's loopback address. Two
+/// foundings can still overlap, if the member that bootstraps loses its disk or the processes
+/// resolve a name differently. But a process stores one identity, and a cluster commits nothing
+/// without all its initial members. So at most one of two clusters with a common member forms, and
+/// the members of the other discard their data.
 ///
 /// A member that founds a cluster alone has no one to ask. If it has lost its disk, its new cluster
 /// has a new id, and yields as soon as the leader of the old one reaches it.
