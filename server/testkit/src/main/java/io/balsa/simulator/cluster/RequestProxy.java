@@ -12,7 +12,6 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 
-import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -52,8 +51,9 @@ public final class RequestProxy implements ClientInterceptor {
         unknownMethods.add(method);
     }
 
-    /// The requests of a type that were held back, oldest first. One is forgotten when its
-    /// connection is refused, because the client then knows that it was never sent.
+    /// The requests of a type that were held back, oldest first. One is forgotten if its call fails
+    /// before the client gives up, as when its connection or its login is refused: the client may
+    /// then know that it was never sent.
     public <Q> List<Q> held(Class<Q> type) {
         return held.stream()
                 .flatMap(List::stream)
@@ -80,7 +80,8 @@ public final class RequestProxy implements ClientInterceptor {
                         new SimpleForwardingClientCallListener<>(listener) {
                             @Override
                             public void onClose(Status status, Metadata trailers) {
-                                if (status.getCause() instanceof ConnectException) {
+                                if (status.getCode() != Status.Code.DEADLINE_EXCEEDED
+                                        && status.getCode() != Status.Code.CANCELLED) {
                                     requests.clear();
                                 }
                                 super.onClose(status, trailers);
