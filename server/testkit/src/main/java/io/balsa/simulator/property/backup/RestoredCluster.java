@@ -68,16 +68,27 @@ final class RestoredCluster implements AutoCloseable {
         new EveryoneIsServed(cluster).await(List::of);
     }
 
-    /// Loses all members but the leader, and forces it into a cluster of its own.
+    /// Loses all members but the leader, and forces it into a cluster of its own. Its log must be
+    /// durable first, because its followers can commit an entry without it (Raft thesis §10.2.1).
     void keepOnlyTheLeader() {
         var members = List.copyOf(cluster.members());
         var leader = members.getFirst().state().leader();
+        var _ =
+                cluster.world()
+                        .runUntil(
+                                () -> members.stream().allMatch(RestoredCluster::isDurable),
+                                TIMEOUT_NANOS);
         members.forEach(SimulatedServer::crash);
         members.stream()
                 .filter(member -> !member.id().equals(leader))
                 .forEach(cluster::decommission);
         cluster.members().forEach(SimulatedServer::forceNewCluster);
         new EveryoneIsServed(cluster).await(List::of);
+    }
+
+    private static boolean isDurable(SimulatedServer member) {
+        var log = member.state().log();
+        return log.durableIndex() >= log.commitIndex();
     }
 
     /// Calls any member as `root`.
