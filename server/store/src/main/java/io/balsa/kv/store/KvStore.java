@@ -393,9 +393,11 @@ public final class KvStore
         return isWaitingForValue;
     }
 
-    /// Sessions are scoped by user name. All anonymous clients share one owner.
-    private static String sessionOwner(Principal principal) {
-        return principal instanceof Principal.User(var name, _) ? name : "";
+    /// Without authentication, a login that is older than its disabling counts for nothing.
+    private String sessionOwner(Principal principal) {
+        return auth.isEnabled() && principal instanceof Principal.User(var name, _)
+                ? name
+                : Sessions.EVERYONE;
     }
 
     private LazyResult executeNew(Execute command, WriteExecution execution) {
@@ -501,6 +503,9 @@ public final class KvStore
         var problem = problem(change, edit);
         if (problem != null) {
             return new Rejected(revision(), problem);
+        }
+        if (edit.result().isEnabled() != auth.isEnabled()) {
+            sessions.evictAll();
         }
         setAuth(edit.result());
         if (change instanceof AuthChange.DeleteUser(var name)) {

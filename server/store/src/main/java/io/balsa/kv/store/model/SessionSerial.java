@@ -5,8 +5,8 @@ import io.balsa.raft.node.session.SessionTable;
 /// Makes a command idempotent, so that it is safe to retry.
 ///
 /// A client picks a session name (random bytes are fine) and numbers its commands. Several may be
-/// in flight and arrive in any order. A session belongs to the user who sends the command; all
-/// anonymous clients count as one user.
+/// in flight and arrive in any order. A session belongs to the user who sends the command. Without
+/// authentication everyone is one user, and enabling or disabling it evicts all sessions.
 ///
 /// **Guarantee.** Of all copies of a command that one user sends with the same session, serial and
 /// `seenRevision`, at most one changes the store, however late they arrive and whatever has been

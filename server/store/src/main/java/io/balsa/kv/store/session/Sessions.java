@@ -10,10 +10,12 @@ import io.balsa.kv.store.model.SessionSerial.SessionLimits;
 import io.balsa.kv.store.model.StateHash;
 import io.balsa.kv.store.mvcc.StateChecksum;
 import io.balsa.raft.node.session.SessionTable;
+import io.balsa.raft.node.session.SessionTable.Refusal;
 import io.balsa.raft.node.session.SessionTable.SessionState;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
@@ -27,12 +29,15 @@ import java.util.function.ToLongFunction;
 /// Stores outcomes, so that a retried command is not applied twice. [SessionSerial] states the
 /// guarantee.
 ///
-/// Sessions belong to an owner: a user name, or the empty string for anonymous clients. Sessions,
+/// Sessions belong to an owner: a user name, or [#EVERYONE] without authentication. Sessions,
 /// outcome bytes and tombstones each have a store-wide limit. When one is exceeded, the store
 /// evicts from the owner that holds the most, so each of n owners is guaranteed 1/n of every limit.
 ///
 /// Eviction depends only on the order of the log.
 public final class Sessions {
+    /// What has been evicted of this owner counts as evicted of all the others too.
+    public static final String EVERYONE = "";
+
     private final SessionLimits limits;
     private final SortedMap<String, SessionTable<Bytes, Outcome>> owners = new TreeMap<>();
 
@@ -70,7 +75,7 @@ public final class Sessions {
         if (invalid != null) {
             return invalid;
         }
-        return switch (sessionsOf(owner).refusal(serial, isWrite)) {
+        return switch (refusal(owner, serial, isWrite)) {
             case null -> null;
             case SESSION_UNKNOWN -> Problem.SESSION_UNKNOWN;
             case SERIAL_FORGOTTEN -> Problem.SERIAL_FORGOTTEN;
@@ -84,9 +89,20 @@ public final class Sessions {
         if (serial == null) {
             return true;
         }
-        var own = sessionsOf(owner);
         var isWrite = !command.operation().isReadOnly();
-        return own.outcome(serial) == null && own.refusal(serial, isWrite) == null;
+        return sessionsOf(owner).outcome(serial) == null && refusal(owner, serial, isWrite) == null;
+    }
+
+    private @Nullable Refusal refusal(String owner, SessionSerial serial, boolean isWrite) {
+        var refusal = sessionsOf(owner).refusal(serial, isWrite);
+        var shared = owner.equals(EVERYONE) ? null : owners.get(EVERYONE);
+        if (refusal != null || shared == null) {
+            return refusal;
+        }
+        return shared.refusal(
+                new SessionSerial(
+                        serial.session(), serial.serial(), true, 0, serial.seenRevision()),
+                isWrite);
     }
 
     /// Stores the outcome of a command that has been applied.
@@ -96,6 +112,31 @@ public final class Sessions {
             String owner, SessionSerial serial, boolean isWrite, Outcome outcome, long revision) {
         var own = sessionsOf(owner);
         change(own, () -> own.remember(serial, isWrite, outcome, revision, limits.outcomesMax()));
+        enforceLimits();
+    }
+
+    /// Evicts all sessions, as if they had been [#EVERYONE]'s. When authentication is enabled or
+    /// disabled, the next copy of a command comes from another owner than the first.
+    public void evictAll() {
+        var revision = 0L;
+        var hasLostTombstones = false;
+        var tombstones = new ArrayList<Bytes>();
+        for (var own : List.copyOf(owners.values())) {
+            remove(own);
+            while (own.sessionCount() > 0) {
+                own.evictSession();
+            }
+            var rest = own.freeze();
+            revision = Math.max(revision, rest.evicted().revision());
+            hasLostTombstones |= rest.evicted().hasLostTombstones();
+            tombstones.addAll(rest.tombstones());
+        }
+        var evicted = new SessionState.Evicted(revision, hasLostTombstones);
+        restore(List.of(new SessionTable.Frozen<>(EVERYONE, evicted, tombstones, List.of())));
+        enforceLimits();
+    }
+
+    private void enforceLimits() {
         for (var pool : pools) {
             while (pool.total > pool.limit) {
                 var largest = pool.holders.last();
@@ -133,7 +174,7 @@ public final class Sessions {
     /// their outcomes.
     public void retainUsers(Predicate<String> exists) {
         owners.values().stream()
-                .filter(own -> !own.owner().isEmpty() && !exists.test(own.owner()))
+                .filter(own -> !own.owner().equals(EVERYONE) && !exists.test(own.owner()))
                 .toList()
                 .forEach(this::remove);
     }

@@ -23,6 +23,8 @@ import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.SessionSerial.SessionLimits;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,16 +41,20 @@ class SessionEvictionTest {
                             40, new Operation.DeleteRange(KeyRange.of(Bytes.of("none")), false)),
                     List.of());
     private static final Operation NOTHING = new Operation.Txn(List.of(), List.of(), List.of());
+    private static final AuthChange ENABLE = new AuthChange.Enable(Bytes.of("k".repeat(32)));
 
-    private final LoggedStore store = new LoggedStore(new SessionLimits(4, 100, 2_000));
+    private LoggedStore store = new LoggedStore(new SessionLimits(4, 100, 2_000));
 
     @Test
     void usersWhoChooseTheSameNameHaveSeparateSessions() {
+        enableFor("alice", "bob");
+
         assertThat(apply(opening("alice", "s", PUT))).isNotEqualTo(apply(opening("bob", "s", PUT)));
     }
 
     @Test
     void oneUsersLargeOutcomesAndManySessionsEvictNothingOfAnother() {
+        enableFor("alice", "mallory");
         var write = opening("alice", "s", PUT);
         var first = apply(write);
 
@@ -101,18 +107,47 @@ class SessionEvictionTest {
 
     @Test
     void aNewUserOfTheSameNameDoesNotGetTheResponsesOfADeletedOne() {
-        var add = new ChangeAuth(new AuthChange.AddUser("alice", ""));
-        apply(add);
+        enableFor("alice");
         var first = apply(opening("alice", "s", PUT));
 
-        apply(new ChangeAuth(new AuthChange.DeleteUser("alice")));
-        apply(add);
+        change(new AuthChange.DeleteUser("alice"));
+        add("alice");
 
-        assertThat(apply(opening("alice", "s", PUT))).isNotEqualTo(first);
+        assertThat(apply(opening("alice", "s", PUT)))
+                .isInstanceOf(PutResult.class)
+                .isNotEqualTo(first);
+    }
+
+    /// Tries every sequence of six steps: a copy of the opening, of the write, of the write with a
+    /// login that may be older than the disabling, or a change.
+    @ParameterizedTest
+    @CsvSource({"false, 0", "false, 1", "true, 0", "true, 1"})
+    void aWriteIsAppliedOnceWhileAuthenticationIsEnabledAndDisabled(boolean opens, long seen) {
+        var write = new SessionSerial(Bytes.of("s"), 1, opens, 0, seen);
+        for (var number = 0; number < 4_096; number++) {
+            var steps = Integer.toString(4_096 + number, 4).substring(1);
+            store = new LoggedStore();
+            add("root");
+            var user = "";
+            for (var step : steps.toCharArray()) {
+                switch (step) {
+                    case '0' -> apply(opening(user, "s", NOTHING));
+                    case '1' -> apply(command(user, PUT, write));
+                    case '2' -> apply(command("root", PUT, write));
+                    default -> {
+                        change(user.isEmpty() ? ENABLE : new AuthChange.Disable());
+                        user = user.isEmpty() ? "root" : "";
+                    }
+                }
+            }
+            assertThat(store.store.revision()).as("after %s", steps).isLessThanOrEqualTo(2);
+            assertThat(apply(opening(user, "new", PUT))).isInstanceOf(PutResult.class);
+        }
     }
 
     @Test
     void noWriteIsAppliedTwiceUnderRandomRetries() {
+        enableFor("u0", "u1", "u2");
         var random = new SplittableRandom(1);
         var sent = new ArrayList<Command>();
         var applied = new HashSet<Command>();
@@ -128,6 +163,22 @@ class SessionEvictionTest {
             }
         }
         assertThat(applied).hasSizeGreaterThan(500);
+    }
+
+    private void enableFor(String... users) {
+        add("root");
+        change(ENABLE);
+        List.of(users).forEach(this::add);
+    }
+
+    private void add(String user) {
+        change(new AuthChange.AddUser(user, ""));
+        change(new AuthChange.GrantRole(user, "root"));
+    }
+
+    private void change(AuthChange change) {
+        assertThat(apply(new OnBehalfOf(new Principal.User("root"), new ChangeAuth(change))))
+                .isNotInstanceOf(Rejected.class);
     }
 
     /// Does what the Java client does, and returns the write.
