@@ -19,8 +19,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// Sends writes in the client's session, which the first write opens.
@@ -110,7 +108,7 @@ public final class ExactlyOnceWriter {
         }
         var once = session.keyOf(write.serial);
         return callContext.call(
-                new CallRequest<>(write.method, write::message, anyMember, RetryPolicy.ONCE, once),
+                new CallRequest<>(write.method, write.message, anyMember, RetryPolicy.ONCE, once),
                 time);
     }
 
@@ -130,32 +128,23 @@ public final class ExactlyOnceWriter {
         }
     }
 
-    /// Each attempt chooses a new name. Sessions are per user, and enabling or disabling
-    /// authentication changes the user: a write could be applied once in each user's session.
     private CompletableFuture<Session> open() {
         var options = callContext.options();
-        var last = new AtomicReference<>(IdempotencyKey.getDefaultInstance());
-        Supplier<ExecuteRequest> request =
-                () -> {
-                    last.set(Session.opening(callContext.runtime().random()));
-                    return ExecuteRequest.newBuilder()
-                            .setOpenSession(OpenSession.getDefaultInstance())
-                            .setIdempotencyKey(last.get())
-                            .build();
-                };
+        var once = Session.opening(callContext.runtime().random());
+        var request =
+                ExecuteRequest.newBuilder()
+                        .setOpenSession(OpenSession.getDefaultInstance())
+                        .setIdempotencyKey(once)
+                        .build();
         var time = Duration.ofNanos((long) (options.timeout().toNanos() * OPENING_SHARE));
         return callContext
                 .call(
-                        new CallRequest<>(
-                                KVServiceGrpc.getExecuteMethod(),
-                                request,
-                                new Target.AnyMember(),
-                                RetryPolicy.ONCE,
-                                null),
+                        CallRequest.anyMember(
+                                KVServiceGrpc.getExecuteMethod(), request, RetryPolicy.ONCE),
                         time)
                 .handle((response, thrown) -> {
                     if (thrown == null) {
-                        return new Session(last.get().getClientId(), response.getRevision());
+                        return new Session(once.getClientId(), response.getRevision());
                     }
                     var failure = failure(thrown);
                     if (failure.reason() == FailureReason.UNSUPPORTED) {

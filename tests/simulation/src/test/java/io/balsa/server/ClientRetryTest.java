@@ -61,18 +61,6 @@ class ClientRetryTest {
                 .containsOnly(opening.once().getClientId());
     }
 
-    /// If authentication is enabled or disabled between the attempts, they open the sessions of two
-    /// users. With the same name, each of those would apply a retried write.
-    @Test
-    void opensASessionUnderANewNameAtEachAttempt() {
-        member.fails(Status.UNAVAILABLE).responds();
-
-        members.await(keys.put("k", "1"));
-
-        var names = member.requests.stream().map(request -> request.once().getClientId()).toList();
-        assertThat(names.get(1)).isNotEqualTo(names.get(0)).isEqualTo(names.get(2));
-    }
-
     @Test
     void retriesAWriteWithTheSameSerialUntilItSucceeds() {
         member.responds()
