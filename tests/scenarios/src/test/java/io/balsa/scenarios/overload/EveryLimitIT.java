@@ -14,11 +14,11 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
 
 import io.balsa.scenarios.Cluster;
+import io.balsa.scenarios.LiveHeap;
 import io.balsa.scenarios.MemberCommand;
 import io.balsa.scenarios.MemberHttpClient.Response;
 import io.balsa.scenarios.MemberProcess;
 import io.balsa.scenarios.Polling;
-import io.balsa.scenarios.ShellCommand;
 import io.balsa.server.service.pipeline.EndpointRules;
 import io.balsa.server.service.pipeline.Endpoints;
 import io.balsa.wire.etcd.AuthEnableRequest;
@@ -61,7 +61,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -195,7 +194,7 @@ class EveryLimitIT {
         root = as(target, rootToken);
         LeaseGrpc.newBlockingStub(root)
                 .leaseGrant(LeaseGrantRequest.newBuilder().setID(1).setTTL(3_600).build());
-        idleBytes = liveBytes(histogram(target));
+        idleBytes = LiveHeap.of(target).bytes();
         fill();
         return target;
     }
@@ -301,8 +300,8 @@ class EveryLimitIT {
         for (var attempt = 1; ; attempt++) {
             awaitIdle(member);
             var charged = metric(member, "\\w+");
-            var histogram = histogram(member);
-            var live = liveBytes(histogram);
+            var heap = LiveHeap.of(member);
+            var live = heap.bytes();
             var line =
                     "%s: %d KiB live, %d KiB idle and %d KiB charged"
                             .formatted(what, live >> 10, idleBytes >> 10, charged >> 10);
@@ -310,22 +309,12 @@ class EveryLimitIT {
                 System.out.println(line);
                 return;
             } else if (attempt == 3) {
-                System.out.println(line + "\n" + histogram.substring(0, 3_000));
+                System.out.println(line + "\n" + heap.histogram().substring(0, 3_000));
                 violations.add(line);
                 return;
             }
             SECONDS.sleep(1);
         }
-    }
-
-    /// Of the objects that survive a full collection.
-    private static String histogram(MemberProcess member) throws Exception {
-        var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-        return ShellCommand.run("%s %d GC.class_histogram".formatted(jcmd, member.pid()));
-    }
-
-    private static long liveBytes(String histogram) {
-        return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1));
     }
 
     /// The bytes in use of the parts of the heap that match a regular expression. The anonymous

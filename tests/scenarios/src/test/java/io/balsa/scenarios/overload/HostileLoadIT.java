@@ -7,8 +7,8 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.scenarios.Cluster;
+import io.balsa.scenarios.LiveHeap;
 import io.balsa.scenarios.MemberCommand;
-import io.balsa.scenarios.MemberProcess;
 import io.balsa.scenarios.ShellCommand;
 
 import org.junit.jupiter.api.Tag;
@@ -18,14 +18,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
-import java.util.regex.Pattern;
 
 /// A soak test: three members with small heaps serve honest clients under a rotation of attacks.
 /// The honest p99 latency must stay within an order of magnitude of its calm value, memory use must
@@ -46,7 +43,6 @@ class HostileLoadIT {
     /// Below this, the p99 measures the machine.
     private static final long P99_FLOOR_MICROS = 20_000;
 
-    private static final Pattern HEAP_USED = Pattern.compile("[ ,]used (\\d+)K");
     private static final List<Map.Entry<MemoryAttack, Integer>> ATTACKS =
             List.of(
                     Map.entry(MemoryAttack.UNFINISHED_BODIES, 100),
@@ -128,7 +124,7 @@ class HostileLoadIT {
         var heaps = new ArrayList<Long>();
         var rss = new ArrayList<Long>();
         for (var member : cluster.members()) {
-            heaps.add(liveHeapMebibytes(member));
+            heaps.add(LiveHeap.of(member).bytes() >> 20);
             rss.add(Long.parseLong(ShellCommand.run("ps -o rss= -p " + member.pid())) / 1_024);
         }
         var sample = new Sample(p99Micros, heaps, rss);
@@ -136,22 +132,6 @@ class HostileLoadIT {
                 "%-17s %s; so far %d requests, %d errors%n",
                 label, sample, requests, errors.size());
         return sample;
-    }
-
-    /// The heap in use after a full garbage collection.
-    private long liveHeapMebibytes(MemberProcess member) throws IOException {
-        var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-        var script = "GC.class_histogram\nGC.heap_info\n"; // GC.run would only start marking.
-        var commands = Files.writeString(cluster.directory().resolve("jcmd"), script);
-        var kibibytes =
-                ShellCommand.run(List.of("" + jcmd, "" + member.pid(), "-f", "" + commands))
-                        .lines()
-                        .filter(line -> !line.matches("(?i).*(metaspace|class space).*"))
-                        .flatMap(line -> HEAP_USED.matcher(line).results())
-                        .mapToLong(used -> Long.parseLong(used.group(1)))
-                        .sum();
-        assertThat(kibibytes).as("heap according to jcmd").isPositive();
-        return kibibytes / 1_024;
     }
 
     /// Compares the first third of the samples with the last third.
