@@ -1,5 +1,6 @@
 package io.balsa.scenarios.chaos;
 
+import io.balsa.scenarios.LiveHeap;
 import io.balsa.scenarios.MemberProcess;
 
 import java.io.IOException;
@@ -30,6 +31,8 @@ final class ResourceUse {
         try (var descriptors = Files.list(process.resolve("fd"))) {
             add("descriptors" + name, descriptors.count());
         }
+        // Without a full collection, a small heap doubles and halves for minutes at a time.
+        var _ = LiveHeap.of(member);
     }
 
     private void add(String what, long value) {
