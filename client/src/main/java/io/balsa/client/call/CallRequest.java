@@ -6,21 +6,23 @@ import io.grpc.MethodDescriptor;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.function.Supplier;
+
 /// One gRPC call and its retry policy.
 ///
 /// @param method the gRPC method
-/// @param message the request, sent with every attempt
+/// @param message gives the request of each attempt
 /// @param once the session and serial number with which Balsa deduplicates a write; null for none
 public record CallRequest<Q, A>(
         MethodDescriptor<Q, A> method,
-        Q message,
+        Supplier<Q> message,
         Target target,
         RetryPolicy retryPolicy,
         @Nullable IdempotencyKey once) {
-    /// A request without a session.
+    /// A request without a session, which is the same for every attempt.
     public CallRequest(
             MethodDescriptor<Q, A> method, Q message, Target target, RetryPolicy retryPolicy) {
-        this(method, message, target, retryPolicy, null);
+        this(method, () -> message, target, retryPolicy, null);
     }
 
     /// A request that any member can serve.

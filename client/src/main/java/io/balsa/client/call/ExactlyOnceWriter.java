@@ -19,6 +19,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// Sends writes in the client's session, which the first write opens.
@@ -108,7 +110,7 @@ public final class ExactlyOnceWriter {
         }
         var once = session.keyOf(write.serial);
         return callContext.call(
-                new CallRequest<>(write.method, write.message, anyMember, RetryPolicy.ONCE, once),
+                new CallRequest<>(write.method, write::message, anyMember, RetryPolicy.ONCE, once),
                 time);
     }
 
@@ -128,23 +130,31 @@ public final class ExactlyOnceWriter {
         }
     }
 
+    /// Each attempt chooses a new name, so that a delayed one cannot recreate an evicted session.
     private CompletableFuture<Session> open() {
         var options = callContext.options();
-        var once = Session.opening(callContext.runtime().random());
-        var request =
-                ExecuteRequest.newBuilder()
-                        .setOpenSession(OpenSession.getDefaultInstance())
-                        .setIdempotencyKey(once)
-                        .build();
+        var last = new AtomicReference<>(IdempotencyKey.getDefaultInstance());
+        Supplier<ExecuteRequest> request =
+                () -> {
+                    last.set(Session.opening(callContext.runtime().random()));
+                    return ExecuteRequest.newBuilder()
+                            .setOpenSession(OpenSession.getDefaultInstance())
+                            .setIdempotencyKey(last.get())
+                            .build();
+                };
         var time = Duration.ofNanos((long) (options.timeout().toNanos() * OPENING_SHARE));
         return callContext
                 .call(
-                        CallRequest.anyMember(
-                                KVServiceGrpc.getExecuteMethod(), request, RetryPolicy.ONCE),
+                        new CallRequest<>(
+                                KVServiceGrpc.getExecuteMethod(),
+                                request,
+                                new Target.AnyMember(),
+                                RetryPolicy.ONCE,
+                                null),
                         time)
                 .handle((response, thrown) -> {
                     if (thrown == null) {
-                        return new Session(once.getClientId(), response.getRevision());
+                        return new Session(last.get().getClientId(), response.getRevision());
                     }
                     var failure = failure(thrown);
                     if (failure.reason() == FailureReason.UNSUPPORTED) {
@@ -211,9 +221,9 @@ public final class ExactlyOnceWriter {
 
     /// A session that the store has opened, in which it applies each serial number at most once.
     ///
-    /// @param openedAt the revision at which it was opened. Every write carries it, so the store
-    ///   rejects the write after an eviction, even if a delayed duplicate of the opening request
-    ///   has recreated the session
+    /// @param openedAt the revision at which it was opened. Every write carries it, so it cannot
+    ///   change the store twice, even if a duplicate of the opening request has recreated the
+    ///   session after an eviction
     record Session(ByteString name, long openedAt) {
         /// For servers without sessions.
         static final Session NONE = new Session(ByteString.EMPTY, 0);

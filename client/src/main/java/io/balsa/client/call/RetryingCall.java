@@ -218,7 +218,7 @@ final class RetryingCall<Q, A> {
             if (isMovable()) {
                 slowMembers.add(this);
             }
-            ClientCalls.asyncUnaryCall(call, request.message(), this);
+            ClientCalls.asyncUnaryCall(call, request.message().get(), this);
         }
 
         @Override

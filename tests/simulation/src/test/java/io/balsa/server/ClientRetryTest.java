@@ -61,6 +61,18 @@ class ClientRetryTest {
                 .containsOnly(opening.once().getClientId());
     }
 
+    /// In a session that a delayed attempt has recreated, the delayed attempt of a transaction
+    /// could succeed after its retry was reported to have failed its condition.
+    @Test
+    void opensASessionUnderANewNameAtEachAttempt() {
+        member.fails(Status.UNAVAILABLE).responds();
+
+        members.await(keys.put("k", "1"));
+
+        var names = member.requests.stream().map(request -> request.once().getClientId()).toList();
+        assertThat(names.get(1)).isNotEqualTo(names.get(0)).isEqualTo(names.get(2));
+    }
+
     @Test
     void retriesAWriteWithTheSameSerialUntilItSucceeds() {
         member.responds()
