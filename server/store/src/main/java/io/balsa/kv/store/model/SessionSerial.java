@@ -23,7 +23,8 @@ import io.balsa.raft.node.session.SessionTable;
 ///   never rejected for this reason, however many sessions came before.
 /// - A session that had a write without `seenRevision` leaves a tombstone and cannot be reopened.
 ///   Once one of a user's tombstones has been evicted too, that user's new sessions accept only
-///   writes with a `seenRevision` ([Problem#SESSION_NEEDS_REVISION]).
+///   writes with a `seenRevision` ([Problem#SESSION_NEEDS_REVISION]). What a change of
+///   authentication has evicted counts for every user, in open sessions too.
 ///
 /// @param session the name of the client's session, 1 to [#SESSION_BYTES_MAX] bytes
 /// @param serial the command's sequence number in the session, from 0 to `Long.MAX_VALUE - 1`
