@@ -129,8 +129,8 @@ class SessionEvictionTest {
             store = new LoggedStore();
             add("root");
             var user = "";
-            for (var step : steps.toCharArray()) {
-                switch (step) {
+            for (var i = 0; i < steps.length(); i++) {
+                switch (steps.charAt(i)) {
                     case '0' -> apply(opening(user, "s", NOTHING));
                     case '1' -> apply(command(user, PUT, write));
                     case '2' -> apply(command("root", PUT, write));
