@@ -38,12 +38,14 @@ final class StartExceptions {
 
     static StartException data(Path directory, IOException failure) {
         if (failure instanceof FileSystemException broken) {
-            var why = reason(broken);
+            var remedy =
+                    broken instanceof AccessDeniedException
+                            ? "make it and all its files writable for this user"
+                            : "check the path, and that its disk works, is writable and has space";
             return new StartException(
-                    ("cannot use the data directory %s: %s (%s); make it and all its files"
-                                    + " writable for this user, or choose another with"
-                                    + " node.data_dir")
-                            .formatted(directory, why, broken.getFile()),
+                    ("cannot use the data directory %s: %s (%s); %s, or choose another"
+                                    + " directory with node.data_dir")
+                            .formatted(directory, reason(broken), broken.getFile(), remedy),
                     failure);
         }
         return new StartException(String.valueOf(failure.getMessage()), failure);
