@@ -142,7 +142,7 @@ final class Opened {
     private Stopped stopped(
             Identity identity, Membership membership, boolean isBlank, @Nullable Damage damage)
             throws IOException {
-        var description = files.history(identity);
+        var description = files.history(identity).addAllPredecessors(files.predecessors());
         membership
                 .addresses()
                 .forEach((id, at) ->

@@ -437,6 +437,13 @@ record Rules(Intent intent, Survey survey) {
                             .formatted(self.member(), stored));
         } else if (damage != null) {
             return ofDamaged(disk, damage);
+        } else if (hasMoved && isLeftOver(disk, Address.parse(requireNonNull(stored)))) {
+            return new Refuse(
+                    ("the data directory holds a cluster of one that ran on loopback, at %s, but"
+                                    + " the configuration names other members. To join them, empty"
+                                    + " it. To keep its data, first start it without them, and run"
+                                    + " 'balsa member move %s=%s'")
+                            .formatted(stored, self.member(), intent.address()));
         }
         // It may have stopped between storing its identity and bootstrapping.
         return disk.isBlank()
@@ -448,6 +455,16 @@ record Rules(Intent intent, Survey survey) {
                                 : self.cluster() == intent.cluster())
                 ? new Start(self, way.members(), "")
                 : new Start(self, "");
+    }
+
+    /// Such as the data that a package leaves at its installation. No other machine has ever been
+    /// in that cluster, so it would serve beside the one that the configuration means.
+    private boolean isLeftOver(Stopped disk, Address stored) {
+        return disk.membership().members().size() == 1
+                && disk.description().getPredecessorsCount() == 0
+                && !intent.address().canReach(stored)
+                && !intent.contacts().isEmpty()
+                && !intent.mayFoundAlone();
     }
 
     /// The first request of a member that starts with a history; null if it has none, or no peers.
