@@ -5,7 +5,6 @@ import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.LogKind;
 import io.balsa.server.config.Settings;
 import io.balsa.server.process.BackupStores;
-import io.balsa.server.service.backup.ContinuousBackup.BackupLocation;
 
 import java.io.IOException;
 
@@ -13,16 +12,16 @@ import java.io.IOException;
 public final class OptionalLibraries {
     private OptionalLibraries() {}
 
-    /// Loads the libraries that `config` needs.
+    /// Loads the libraries that `config` needs, and the key of its backup.
     ///
-    /// @throws IOException if one is missing; the message says how to install it
+    /// @throws IOException if one is missing or unusable; the message says what to do
     public static void load(ServerConfig config) throws IOException {
         if (config.get(Settings.LOG_KIND) == LogKind.ROCKSDB) {
             RocksLibrary.load();
         }
         var backups = config.backups();
         if (backups != null) {
-            BackupStores.open(new BackupLocation(backups.location().url(), null)).close();
+            BackupStores.open(backups.location()).close();
         }
     }
 }

@@ -131,6 +131,22 @@ class ConfigCommandTest {
                                 file + ":5: raft.priority must be at most 100, not 200"));
     }
 
+    @Test
+    void rejectsABackupKeyThatAMemberCouldNotUse() throws Exception {
+        var key = directory.resolve("backup.key");
+        var file = file("[backup]\nurl = '%s'\nkey_file = '%s'\n".formatted(directory, key));
+
+        var missing = CliRunner.run("config", "check", file);
+        Files.writeString(key, "junk");
+        var malformed = CliRunner.run("config", "check", file);
+
+        assertThat(List.of(missing, malformed))
+                .allSatisfy(outcome -> {
+                    assertThat(outcome.exitCode()).isEqualTo(2);
+                    assertThat(outcome.err()).contains("the key file " + key);
+                });
+    }
+
     private String file(String text) throws IOException {
         var file = directory.resolve("balsa.toml");
         Files.writeString(file, text);
