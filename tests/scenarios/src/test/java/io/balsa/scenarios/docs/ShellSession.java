@@ -32,6 +32,10 @@ final class ShellSession implements AutoCloseable {
     private static final Path SCRIPTS = Path.of("src/test/resources/io/balsa/scenarios/docs");
     private static final Pattern PORT = Pattern.compile("\\b\\d{1,2}3(?:79|80|81)\\b");
 
+    /// A member in the background may log just after output that ends without a line break.
+    private static final Pattern LOG_WITHIN_LINE =
+            Pattern.compile("(?<=\\S)(?=\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z [A-Z]{4,5} )");
+
     /// The exit code of `require` in `helpers.sh`.
     private static final int SKIPPED = 77;
 
@@ -91,7 +95,8 @@ final class ShellSession implements AutoCloseable {
 
     /// The complete lines that have been printed so far.
     List<String> lines() throws IOException {
-        var text = new String(Files.readAllBytes(output), UTF_8);
+        var printed = new String(Files.readAllBytes(output), UTF_8);
+        var text = LOG_WITHIN_LINE.matcher(printed).replaceAll("\n");
         return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
     }
 
