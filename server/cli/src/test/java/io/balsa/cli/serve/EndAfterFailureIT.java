@@ -5,21 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.client.BalsaClient;
-import io.balsa.server.Server;
-import io.balsa.server.config.ConfigReader;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Map;
-import java.util.stream.Stream;
 
 /// Checks that a member whose disk fails a write always exits with 1, so that a supervisor restarts
 /// it.
@@ -43,38 +38,24 @@ class EndAfterFailureIT {
         }
     }
 
-    /// The start blocks on a named pipe, in place of a file that it reads once Raft is running.
     @Test
     void exitsWithOneIfItFailsAndGetsSigtermWhileItIsStarting() throws Exception {
-        var settings =
-                Map.of(
-                        "node.node_id", "1",
-                        "node.data_dir", "" + directory.resolve("1"),
-                        "node.listen_addr", "127.0.0.1:0",
-                        "http.listen_addr", "127.0.0.1:0",
-                        "internal.log_segment_bytes", "1048576",
-                        "cluster.bootstrap", "true");
-        try (var server = Server.start(ConfigReader.withoutFile(settings));
-                var client = BalsaClient.of("" + server.clientAddress())) {
-            for (var seconds = 2; seconds <= 60; seconds++) {
-                client.leases().grant(Duration.ofSeconds(seconds));
-            }
-        }
-        var pipe = directory.resolve("cert.pem");
-        assertThat(new ProcessBuilder("mkfifo", "" + pipe).start().waitFor()).isZero();
-        var tls = Stream.of("tls.auto=true", "internal.auto_tls_dir=" + directory);
-        var options =
-                Stream.concat(settings.entrySet().stream(), tls)
-                        .flatMap(each -> Stream.of("--set", "" + each));
-
-        try (var member = ServeProcess.start(options.toArray(String[]::new));
-                var _ = Files.newOutputStream(pipe)) {
-            failWrites(member);
-            // A lease expires each second, which is a write.
-            member.await("member 1 is stopping");
+        try (var member = ServeProcess.of(FailedStart.class)) {
+            member.await("failed");
             member.terminate();
 
             assertThat(member.exitCode()).isEqualTo(ExitCode.FAILED);
+        }
+    }
+
+    /// A real member writes nothing until its start has almost returned, which is too brief to hit.
+    static final class FailedStart {
+        static void main() throws InterruptedException {
+            var shutdown = ProcessShutdown.onSignal();
+            shutdown.followStdin();
+            shutdown.failure().complete(new IOException("the disk is gone"));
+            System.out.println("failed");
+            Thread.currentThread().join();
         }
     }
 

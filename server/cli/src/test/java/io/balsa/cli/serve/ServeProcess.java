@@ -44,6 +44,18 @@ final class ServeProcess implements AutoCloseable {
     static ServeProcess of(Map<String, String> variables, String... arguments) throws IOException {
         var command = new ArrayList<>(CliProcess.command());
         command.addAll(List.of(arguments));
+        return of(variables, command);
+    }
+
+    /// Runs `main` in place of the command line's main class.
+    static ServeProcess of(Class<?> main) throws IOException {
+        var java = CliProcess.command().getFirst();
+        var classPath = System.getProperty("java.class.path");
+        return of(Map.of(), List.of(java, "-cp", classPath, main.getName()));
+    }
+
+    private static ServeProcess of(Map<String, String> variables, List<String> command)
+            throws IOException {
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().putAll(variables);
         var serve = new ServeProcess(builder.start());
