@@ -33,7 +33,11 @@ sealed interface Holdings {
             @Nullable Damage damage,
             String superseded,
             boolean wasForced)
-            implements Holdings {}
+            implements Holdings {
+        boolean isSoleVoter() {
+            return membership.voters().equals(Set.of(identity.member()));
+        }
+    }
 
     /// A running member.
     ///

@@ -455,9 +455,11 @@ public final class Supervisor {
         }
 
         /// @param isFirst a member that has just started ignores its peers until it has their
-        ///   responses. So it waits only for a leader, and no longer than it would stick to one
+        ///   responses. So it waits only for a leader, and no longer than it would stick to one. A
+        ///   sole voter waits for every call: it needs no votes, so nothing else would stop it
         private void ask(Ask ask, boolean isFirst) throws Exception {
-            var nanosMax = isFirst ? intent.electionNanos() : SURVEY_NANOS_MAX;
+            var isBrief = isFirst && !stopped().isSoleVoter();
+            var nanosMax = isBrief ? intent.electionNanos() : SURVEY_NANOS_MAX;
             Predicate<JoinResponse> suffices =
                     response ->
                             isFirst
@@ -602,7 +604,7 @@ public final class Supervisor {
             running.member.node().trigger().requireEntry(decision.committed());
             listenUnlessInConflict(running, survey);
             if (!hasAsked) {
-                running.member.leadIfAlone();
+                running.member.allowElections();
             } else {
                 problem = PrintableText.of(decision.problem());
                 // The initial members of a cluster never start at the same moment.

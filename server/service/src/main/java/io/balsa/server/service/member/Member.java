@@ -245,6 +245,7 @@ public final class Member implements AutoCloseable {
         replica.listenToCompactions(compactions);
         var reports = new ReportTransport(raft.environment().transport());
         var node = Node.start(raft.withTransport(reports));
+        node.switches().elect(false); // Until allowElections.
         node.switches().promote(false); // Until QuotaReplication has seen that the store fits.
         try {
             return new Member(
@@ -348,8 +349,9 @@ public final class Member implements AutoCloseable {
         transport.admit();
     }
 
-    /// Lets a sole voter lead without waiting for an election timeout.
-    public void leadIfAlone() {
+    /// Lets it campaign. A sole voter leads at once, without waiting for an election timeout.
+    public void allowElections() {
+        node.switches().elect(true);
         var state = node.state();
         if (state.membership().voters().equals(Set.of(state.member()))) {
             node.trigger().elect(false);

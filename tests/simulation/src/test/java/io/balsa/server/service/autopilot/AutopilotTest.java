@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.testkit.world.SimulatedRuntime;
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.simulator.cluster.JoinNetwork;
@@ -161,16 +162,23 @@ class AutopilotTest {
         assertThat(follower.id()).isEqualTo(id);
     }
 
-    @Test
-    void anOlderCopyOfASoleVoterDoesNotLeadBesideItsCluster() {
+    /// The first TLS handshake of a new JVM can take longer than an election timeout.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 500})
+    void anOlderCopyOfASoleVoterDoesNotLeadBesideItsCluster(int responseMillis) {
         shared.put("cluster.expected_voters", "1");
+        shared.put("raft.heartbeat_interval_ms", "20");
+        shared.put("raft.election_timeout_ms", "200");
         var initial = start(add(1)).getFirst();
         var copy = initial.copyData();
-        start(add(2));
+        var others = start(add(2)).stream().map(other -> requireNonNull(other.process())).toList();
 
         initial.crash();
         copy.run();
+        others.forEach(SimulatedRuntime::pause);
         initial.start();
+        members.advance(Duration.ofMillis(responseMillis));
+        others.forEach(SimulatedRuntime::resume);
 
         members.await(() -> initial.state().leader() != null);
 
