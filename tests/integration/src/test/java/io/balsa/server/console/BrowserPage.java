@@ -171,11 +171,12 @@ final class BrowserPage implements WebSocket.Listener {
         await("document.querySelectorAll(%s).length === %d".formatted(literal(selector), count));
     }
 
-    /// Presses the button or link with this text, as soon as there is one.
+    /// Presses the button or link with this text, as soon as there is one. It takes one step,
+    /// because the page may render again between two.
     void press(String name) throws Exception {
-        var found = "named(%s)".formatted(literal(name));
-        await("%s && !%s.disabled".formatted(found, found));
-        evaluate("%s.click()".formatted(found));
+        await(
+                "(it => it && !it.disabled && (it.click(), true))(named(%s))"
+                        .formatted(literal(name)));
     }
 
     /// Replaces what is in the field with this label.
