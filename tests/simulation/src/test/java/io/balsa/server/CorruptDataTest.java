@@ -22,9 +22,11 @@ import io.grpc.StatusRuntimeException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -48,6 +50,31 @@ class CorruptDataTest {
         members.await(corrupt::isUp);
         assertThat(corrupt.disk().list()).anyMatch(name -> name.endsWith(".damaged"));
         assertRecovers(corrupt);
+    }
+
+    /// They would fill its disk completely before the other members stop the puts.
+    @ParameterizedTest
+    @CsvSource({".log,true", ".log,false", ".snapshot,true", ".snapshot,false"})
+    void aRecoveredMemberDeletesQuarantinedFilesIfSpaceIsShort(String suffix, boolean isCutOff)
+            throws IOException {
+        var corrupt = stoppedFollowerWithASnapshot();
+        flipABit(corrupt, suffix, 0);
+        corrupt.start();
+        members.await(corrupt::isUp);
+        if (isCutOff) {
+            members.separate(corrupt);
+        } else {
+            assertRecovers(corrupt);
+            members.advance(Duration.ofSeconds(5));
+            assertThat(corrupt.disk().list()).anyMatch(name -> name.endsWith(".damaged"));
+        }
+
+        corrupt.disk().limitCapacity(0);
+        members.advance(Duration.ofSeconds(5));
+
+        assertThat(corrupt.running().member().upkeep().space().isNearlyFull()).isTrue();
+        assertThat(corrupt.disk().list().stream().anyMatch(name -> name.endsWith(".damaged")))
+                .isEqualTo(isCutOff);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.kv.store.files.Checkpoint;
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.kv.store.snapshot.StateRestoration;
+import io.balsa.raft.log.disk.QuarantinedFiles;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
@@ -45,6 +46,9 @@ final class Opened {
 
     /// What has been quarantined, one sentence each.
     private final List<String> repairs = new ArrayList<>();
+
+    /// Whether the member has started before it had recovered, so that quarantined files were kept.
+    private boolean mayHaveQuarantined;
 
     /// Null unless they are open, and still belong to this object.
     private @Nullable MemberStores stores;
@@ -269,10 +273,24 @@ final class Opened {
         if (open.log().recovery().ballot().repairing()) {
             files.forgetCommitted(); // The ballot has the loss.
         }
+        mayHaveQuarantined = open.log().recovery().ballot().unproven();
         var log = new GuardedLog(open.log(), files);
         stores = null;
         repairs.addAll(open.repairs());
         return new MemberStores(log, open.snapshots(), List.copyOf(repairs));
+    }
+
+    /// Does now what the next start would do. Only for a running member that has recovered.
+    void deleteQuarantined() {
+        try {
+            if (mayHaveQuarantined) {
+                storage.log().deleteQuarantined();
+                QuarantinedFiles.delete(storage.snapshots());
+                mayHaveQuarantined = false;
+            }
+        } catch (IOException failure) {
+            LOG.debug("cannot delete the quarantined files yet", failure);
+        }
     }
 
     void close() {

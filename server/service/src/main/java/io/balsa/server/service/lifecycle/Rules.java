@@ -75,6 +75,7 @@ import java.util.stream.Stream;
 /// ## When data is given up
 ///
 /// - **Damaged files are quarantined** once a member has responded that can send all they held.
+///   After the repair, they are deleted at the next start, or once the disk is nearly full.
 /// - **A log is replaced** by one that is complete, durable, and ends no earlier.
 /// - **A removed member's data is deleted** once its cluster has added it again. That took a
 ///   quorum, which has everything that it has.

@@ -550,6 +550,9 @@ public final class Supervisor {
                 running.log.record();
                 running.recordPeerUrls();
                 step(this, this::recordVersion);
+                if (running.mayGiveUpQuarantined()) {
+                    step(this, requireNonNull(opened)::deleteQuarantined);
+                }
                 clock.schedule(() -> tick(running), TICK_NANOS);
             }
         }
@@ -757,6 +760,13 @@ public final class Supervisor {
             RecoveryFiles files,
             List<Long> predecessors,
             long recalledIndex) {
+        /// With less room than the others, it would fill its disk before they stop the puts. It
+        /// could then not even store the compaction.
+        boolean mayGiveUpQuarantined() {
+            return member.upkeep().space().isNearlyFull()
+                    && member.node().state().logTrust() == LogTrust.PROVEN;
+        }
+
         /// Records the others' peer URLs, which a restart needs before it can apply its log.
         void recordPeerUrls() {
             var state = member.node().state();
