@@ -1,5 +1,7 @@
 package io.balsa.server.service.lifecycle;
 
+import static io.balsa.server.service.request.NotAMember.hasNoData;
+
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static java.util.stream.Collectors.joining;
@@ -7,7 +9,6 @@ import static java.util.stream.Collectors.joining;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.Role;
@@ -566,7 +567,7 @@ record Rules(Intent intent, Survey survey) {
                                             + survey.describeProblems()));
         }
         for (var other : survey.responses()) {
-            var reason = isBlank(state) ? "" : supersession(member, other);
+            var reason = hasNoData(state) ? "" : supersession(member, other);
             if (!reason.isEmpty()) {
                 return new Yield(reason);
             }
@@ -652,15 +653,10 @@ record Rules(Intent intent, Survey survey) {
     /// With the votes of empty members, a survivor that lags could be elected. Of two members,
     /// either has everything.
     private boolean hasLostItsDisk(Running member, EntryId committed) {
-        return isBlank(member.state())
+        return hasNoData(member.state())
                 && committed.index() > 1
                 && survey.from(member.identity().cluster())
                         .anyMatch(each -> each.getMembersCount() > 2);
-    }
-
-    /// A member that has quarantined a corrupt log is not blank, but repairing.
-    static boolean isBlank(RaftState state) {
-        return state.lastEntry().index() <= 1 && state.logTrust() == LogTrust.UNPROVEN;
     }
 
     /// A member that was in contact up to its removal was removed by an operator, and not for being
@@ -680,7 +676,7 @@ record Rules(Intent intent, Survey survey) {
     /// A leader calls its silent members, whose addresses another cluster may have taken.
     private Set<Address> addressesToAsk(Running member) {
         var state = member.state();
-        if (isBlank(state) && !hasLeader(state) && intent.way() instanceof Discovery) {
+        if (hasNoData(state) && !hasLeader(state) && intent.way() instanceof Discovery) {
             return new LinkedHashSet<>(intent.contacts()); // These say who still belongs.
         } else if (!member.hasAsked() || !hasLeader(state)) {
             return others(member.identity(), state.membership());
@@ -766,7 +762,7 @@ record Rules(Intent intent, Survey survey) {
         if (survey.from(cluster).anyMatch(JoinResponse::getIsCallerRemoved)
                 && !survey.leaders(cluster).isEmpty()) {
             return askToBeAdded(cluster, way);
-        } else if (!isBlank(state) || hasLeader(state)) {
+        } else if (!hasNoData(state) || hasLeader(state)) {
             return null;
         }
         var other = survey.prevailing(intent.name());
@@ -816,7 +812,7 @@ record Rules(Intent intent, Survey survey) {
                             + " cluster %x. To join that one, stop this member and empty its data"
                             + " directory")
                     .formatted(cluster, other.getCluster());
-        } else if (isBlank(state)) {
+        } else if (hasNoData(state)) {
             var absent =
                     state.membership().isEmpty() && intent.way() instanceof Initial way
                             ? absent(member, way.members())

@@ -612,7 +612,7 @@ public final class Supervisor {
                 problem = PrintableText.of(decision.problem());
                 // The initial members of a cluster never start at the same moment.
                 var isNew =
-                        Rules.isBlank(running.member.node().state())
+                        NotAMember.hasNoData(running.member.node().state())
                                 && decision.committed().index() <= 1;
                 log(isNew ? LOG::info : LOG::warn);
             }
@@ -644,7 +644,7 @@ public final class Supervisor {
             LOG.info("discarding the data of this member, and starting again: {}", reason);
             var node = requireNonNull(member).member.node();
             stopThen(() -> {
-                if (isReplaced || Rules.isBlank(node.state())) {
+                if (isReplaced || NotAMember.hasNoData(node.state())) {
                     machine.discard();
                 }
                 start();

@@ -2,6 +2,7 @@ package io.balsa.server.service.request;
 
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.model.Role;
@@ -41,6 +42,12 @@ public final class NotAMember {
     public static boolean isBlank(RaftState state, Ballot recovered) {
         var ownTerm = isOfBootstrap(recovered, state.member()) ? recovered.term() : 0;
         return NO_CLUSTER.equals(rejectionReason(state)) && state.term() == ownTerm;
+    }
+
+    /// Whether this member has at most the entry of its own bootstrap. False if it has quarantined
+    /// a corrupt log: it is then repairing.
+    public static boolean hasNoData(RaftState state) {
+        return state.lastEntry().index() <= 1 && state.logTrust() == LogTrust.UNPROVEN;
     }
 
     /// Whether a member without entries may have this ballot only from its own bootstrap, which
