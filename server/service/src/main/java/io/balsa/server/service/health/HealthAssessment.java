@@ -12,6 +12,7 @@ import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.server.service.health.PeerReports.Known;
+import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.ReplicatedStore.StoreUsage;
 import io.balsa.wire.v1.ClusterHealth;
@@ -199,6 +200,7 @@ final class HealthAssessment {
         }
     }
 
+    /// Until it has asked the others, a member without data cannot tell whether any was lost.
     private void addNoLeader(@Nullable String knownRemedy) {
         var voters = members.stream().filter(ClusterHealth.Member::getVoter).toList();
         var reached = voters.stream().filter(voter -> voter.getState() != State.UNREACHABLE);
@@ -209,7 +211,7 @@ final class HealthAssessment {
                         .formatted(view.label(state.member()), reached.count(), voters.size()),
                 requireNonNullElse(
                         knownRemedy,
-                        hasQuorum()
+                        hasQuorum() || NotAMember.hasNoData(state)
                                 ? "An election takes seconds. If it takes longer, check the"
                                         + " members' logs and the network between them."
                                 : REGAIN_QUORUM));

@@ -12,10 +12,12 @@ import io.balsa.wire.v1.ClusterHealth;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Map;
 
 /// Follows what the verdict advises a cluster without a quorum, and arrives at a healthy one.
 class QuorumAdviceTest {
@@ -50,6 +52,21 @@ class QuorumAdviceTest {
 
         assertThat(verdict(survivor).getStatus()).isEqualTo(ClusterHealth.Status.HEALTHY);
         assertThat(new StoreClient(members, survivor).get("key", 0)).isEqualTo("value");
+    }
+
+    /// @param pauseMillis between the starts of the initial members
+    @ParameterizedTest
+    @ValueSource(ints = {10, 500, 10_000})
+    void aNewClusterIsNotToldToRecover(int pauseMillis) {
+        for (var settings : VirtualMembers.settingsOfThree(Map.of())) {
+            members.start(settings);
+            for (var millis = 0; millis < pauseMillis; millis += 10) {
+                members.advance(Duration.ofMillis(10));
+                assertThat(members.cluster().members())
+                        .filteredOn(SimulatedServer::isUp)
+                        .noneMatch(member -> advice(member).contains("If that data is lost"));
+            }
+        }
     }
 
     private static ClusterHealth verdict(SimulatedServer member) {
