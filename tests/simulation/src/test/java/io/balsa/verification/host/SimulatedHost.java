@@ -26,6 +26,7 @@ import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.fault.FaultTarget;
 import io.balsa.raft.testkit.history.Register.Result;
 import io.balsa.raft.testkit.simulation.FileCorruption;
+import io.balsa.raft.testkit.world.InjectedReadError;
 import io.balsa.raft.testkit.world.ReadFaults;
 import io.balsa.raft.testkit.world.SimulatedMachine;
 import io.balsa.raft.testkit.world.SimulatedRuntime;
@@ -164,8 +165,12 @@ final class SimulatedHost implements FaultTarget {
         }
     }
 
+    /// The disk may work again by the time that a blocked lane sees its error.
     private boolean isExpected(Throwable failure) {
-        return hasBadReads || !machine.disk().hasPower() || failure instanceof DiskFullException;
+        return hasBadReads
+                || !machine.disk().hasPower()
+                || failure instanceof InjectedReadError
+                || failure instanceof DiskFullException;
     }
 
     @Override
