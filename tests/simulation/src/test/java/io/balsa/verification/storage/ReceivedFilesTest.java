@@ -21,6 +21,8 @@ import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.testkit.world.ReadFaults;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -202,6 +204,51 @@ class ReceivedFilesTest {
         replica.restart();
 
         assertThat(replica.content()).isEqualTo(leader.content());
+    }
+
+    /// @param leaderIndex 41 is the compaction
+    @ParameterizedTest
+    @CsvSource({"checkpoint,40", "checkpoint,41", "log,40", "log,41"})
+    void filesThatWereKeptAfterALossMakeRoomToo(String lost, int leaderIndex) throws Exception {
+        var leader = rewriting(leaderIndex);
+        var replica = afterLosing(lost);
+
+        replica.install(leader);
+        replica.restart();
+
+        assertThat(replica.content()).isEqualTo(leader.content());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"checkpoint", "log"})
+    void keptFilesStayUnlessReceivedOnesHaveAllTheirRevisions(String lost) throws Exception {
+        var replica = afterLosing(lost);
+        var later = replica.disk.list().stream().filter(name -> lastRevisionOf(name) > 21).toList();
+
+        replica.receiveFiles(rewriting(20));
+
+        assertThat(replica.disk.list()).containsAll(later);
+    }
+
+    private static long lastRevisionOf(String file) {
+        return file.endsWith(".tail") ? 0 : Long.parseLong(file.split("-", -1)[1]);
+    }
+
+    /// Its files end at other revisions than those of [#rewriting], and its disk is nearly full.
+    private static Replica afterLosing(String lost) throws IOException {
+        var replica = rewriting(1);
+        replica.store.files().open(EntryId.NONE, InputStream.nullInputStream()).close();
+        replica.applyThrough(39);
+        replica.checkpoint();
+        if (lost.equals("log")) {
+            Upkeep.keepBeyond(new Checkpoint(6, -1), replica.disk);
+            replica.revertTo(rewriting(5));
+        } else {
+            Upkeep.keepWithoutCheckpoint(replica.disk);
+            replica.revertTo(rewriting(0));
+        }
+        replica.disk.limitCapacity(replica.disk.usedBytes() + 5_000);
+        return replica;
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.balsa.kv.store.files;
 
 import static io.balsa.kv.store.files.FileName.FINISHED;
+import static io.balsa.kv.store.files.FileName.KEPT;
 import static io.balsa.kv.store.files.FileName.RECEIVED;
 import static io.balsa.kv.store.files.FileName.RECEIVING;
 
@@ -35,7 +36,8 @@ import java.util.Set;
 /// A member that is far behind may have no space for those while it keeps its own, although most of
 /// their values are dead by now. It then also fetches the further cleaned files that overlap its
 /// own, which come first, and *discards* each own file once durable ones cover it. A discarded file
-/// stays in the list as a missing one, so it is repaired like any other if no snapshot follows.
+/// stays in the list as a missing one, so it is repaired like any other if no snapshot follows. The
+/// files that a member has kept after losing its checkpoint or its log make room in the same way.
 final class FileTransfer implements StateFiles {
     private static final long UNSYNCED_BYTES_MAX = 4 << 20;
 
@@ -131,9 +133,11 @@ final class FileTransfer implements StateFiles {
         }
         var lacking = new LinkedHashMap<File, FileName>();
         boolean discards;
+        long lastOnDisk;
         synchronized (files.directoryLock) {
             var damaged = damaged().stream().map(RevisionFile::name).toList();
-            discards = isShortOfSpace(names);
+            lastOnDisk = lastRevisionOnDisk();
+            discards = isShortOfSpace(names, lastOnDisk);
             for (var file : offered) {
                 var name = requireNonNull(names.get(file));
                 var isNeeded =
@@ -150,12 +154,25 @@ final class FileTransfer implements StateFiles {
                 disk.delete(name.with(RECEIVING));
             }
         }
-        return new Receiver(lacking, discards ? List.copyOf(names.values()) : List.of());
+        return new Receiver(
+                lacking, discards ? List.copyOf(names.values()) : List.of(), lastOnDisk);
     }
 
-    /// Whether this member is far behind, and what it lacks does not fit. Files whose cleaning has
-    /// not advanced would free nothing.
-    private boolean isShortOfSpace(Map<File, FileName> offered) throws IOException {
+    /// Includes the files that are not in use.
+    private long lastRevisionOnDisk() throws IOException {
+        var last = files.lastRevision();
+        for (var suffix : List.of(RECEIVED, KEPT)) {
+            for (var name : FileName.list(disk, suffix)) {
+                last = Math.max(last, name.last());
+            }
+        }
+        return last;
+    }
+
+    /// Whether what this member lacks does not fit, and discarding would help: it has files beyond
+    /// those in use, or it is far behind and the cleaning has advanced.
+    private boolean isShortOfSpace(Map<File, FileName> offered, long lastOnDisk)
+            throws IOException {
         var behindBytes = 0L;
         var lackingBytes = 0L;
         for (var file : offered.entrySet()) {
@@ -167,22 +184,26 @@ final class FileTransfer implements StateFiles {
                 lackingBytes += isStarted ? 0 : file.getKey().bytes();
             }
         }
-        return behindBytes > files.fileBytes
-                && lackingBytes + SPARE_FILES * files.fileBytes > disk.freeBytes()
-                && offered.values().stream()
-                        .anyMatch(name ->
-                                name.cleanedAt()
-                                        > Math.max(0, files.checkpoint().compactedRevision()));
+        var compacted = Math.max(0, files.checkpoint().compactedRevision());
+        var isCleanedFurther = offered.values().stream().anyMatch(it -> it.cleanedAt() > compacted);
+        return lackingBytes + SPARE_FILES * files.fileBytes > disk.freeBytes()
+                && (lastOnDisk > files.lastRevision()
+                        || (behindBytes > files.fileBytes && isCleanedFurther));
     }
 
-    /// Deletes the files that the received ones of `offered` cover: this member's own, and those of
-    /// earlier offers. Requires the directory lock.
+    /// Deletes the files that the received ones of `offered` cover: this member's own, kept ones,
+    /// and those of earlier offers. Requires the directory lock.
     private void discardCovered(List<FileName> offered) throws IOException {
         var all = FileName.list(disk, RECEIVED);
         var received = all.stream().filter(offered::contains).toList();
         for (var name : all) {
             if (!received.contains(name) && name.isCoveredBy(received)) {
                 disk.delete(name.with(RECEIVED));
+            }
+        }
+        for (var name : FileName.list(disk, KEPT)) {
+            if (name.isCoveredBy(received)) {
+                disk.delete(name.with(KEPT));
             }
         }
         for (var file : files.list()) {
@@ -200,13 +221,17 @@ final class FileTransfer implements StateFiles {
         /// The whole offer if it replaces this member's files as it arrives; otherwise empty.
         private final List<FileName> replacing;
 
+        /// A file that begins after this revision replaces none.
+        private final long lastOnDisk;
+
         private final Set<File> verified = new HashSet<>();
         private @Nullable GrowingFile current;
         private long unsyncedBytes;
 
-        Receiver(Map<File, FileName> lacking, List<FileName> replacing) {
+        Receiver(Map<File, FileName> lacking, List<FileName> replacing, long lastOnDisk) {
             this.lacking = lacking;
             this.replacing = replacing;
+            this.lastOnDisk = lastOnDisk;
         }
 
         @Override
@@ -264,7 +289,8 @@ final class FileTransfer implements StateFiles {
                 whole.close();
             }
             synchronized (files.directoryLock) {
-                if (!replacing.isEmpty() && name.first() <= files.lastRevision()) {
+                if (!replacing.isEmpty()
+                        && name.first() <= Math.max(lastOnDisk, files.lastRevision())) {
                     disk.rename(name.with(RECEIVING), name.with(RECEIVED));
                     lacking.remove(file);
                     discardCovered(replacing);
@@ -309,7 +335,7 @@ final class FileTransfer implements StateFiles {
         if (checkpoint.equals(tidied) || !damaged().isEmpty()) {
             return;
         }
-        for (var suffix : List.of(RECEIVED, RECEIVING, FileName.KEPT)) {
+        for (var suffix : List.of(RECEIVED, RECEIVING, KEPT)) {
             for (var name : FileName.list(disk, suffix)) {
                 if (checkpoint.canUse(name) && name.last() <= checkpoint.revision()) {
                     disk.delete(name.with(suffix));

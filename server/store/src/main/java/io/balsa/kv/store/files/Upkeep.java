@@ -92,7 +92,8 @@ public final class Upkeep implements Closeable {
 
     /// Keeps the files that the start of a member would cut back to the checkpoint, although it has
     /// no log to replay them. They serve the repairs of all members, its own too, and are deleted
-    /// once a later checkpoint covers them and no file is damaged. Needs no disk space.
+    /// once a later checkpoint covers them and no file is damaged, or to make room for the files of
+    /// a snapshot. Needs no disk space.
     public static void keepBeyond(Checkpoint checkpoint, Disk disk) throws IOException {
         Recovery.keepBeyond(checkpoint, disk);
     }

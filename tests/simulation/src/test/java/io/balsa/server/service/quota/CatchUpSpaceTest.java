@@ -8,12 +8,16 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;
+import io.balsa.simulator.cluster.SimulatedServer;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 /// Catching up needs no more disk space than keeping up.
@@ -29,18 +33,7 @@ class CatchUpSpaceTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 120})
     void aFollowerThatWasPausedWhileAllDataWasRewrittenCatchesUp(int idleSeconds) {
-        var servers =
-                members.three(
-                        Map.of(
-                                "internal.file_bytes",
-                                "65536",
-                                "snapshot.bytes_max",
-                                "262144",
-                                "internal.in_flight_messages_max",
-                                "4",
-                                "internal.log_retention_bytes",
-                                "65536"));
-        servers.forEach(each -> each.disk().limitCapacity(DISK_BYTES));
+        var servers = threeWithSmallDisks();
         var leader = members.leader(servers);
         var follower = members.followers(servers).getFirst();
         var client = new StoreClient(members, leader);
@@ -53,6 +46,51 @@ class CatchUpSpaceTest {
 
         process.resume();
 
+        assertCatchesUp(follower, leader);
+    }
+
+    @Test
+    void aFollowerThatHasLostItsSnapshotCatchesUp() throws IOException {
+        var servers = threeWithSmallDisks();
+        var leader = members.leader(servers);
+        var follower = members.followers(servers).getFirst();
+        var client = new StoreClient(members, leader);
+        client.put("cold", "a");
+        writeAll(client, "a");
+        members.stop(follower);
+        writeAll(client, "b");
+        follower.disk().powerOn();
+        for (var file : follower.disk().list()) {
+            if (file.endsWith(".snapshot")) {
+                follower.disk().flipBit(file, Byte.SIZE * 4_100L);
+            }
+        }
+
+        follower.start();
+
+        members.await(follower::isUp);
+        assertThat(follower.disk().list()).anyMatch(name -> name.endsWith(".damaged"));
+        assertCatchesUp(follower, leader);
+    }
+
+    private List<SimulatedServer> threeWithSmallDisks() {
+        var servers =
+                members.three(
+                        Map.of(
+                                "internal.file_bytes",
+                                "65536",
+                                "snapshot.bytes_max",
+                                "262144",
+                                "internal.in_flight_messages_max",
+                                "4",
+                                "internal.log_retention_bytes",
+                                "65536"));
+        servers.forEach(each -> each.disk().limitCapacity(DISK_BYTES));
+        return servers;
+    }
+
+    private void assertCatchesUp(SimulatedServer follower, SimulatedServer leader) {
+        var client = new StoreClient(members, leader);
         for (var i = 0; i < 300; i++) {
             client.put("small", ""); // Fails during NOSPACE.
             members.advance(Duration.ofMillis(100));
