@@ -2,6 +2,7 @@ package io.balsa.verification.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 import static java.util.Objects.requireNonNull;
 
@@ -228,6 +229,56 @@ class ReceivedFilesTest {
         replica.receiveFiles(rewriting(20));
 
         assertThat(replica.disk.list()).containsAll(later);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"checkpoint", "log"})
+    void aPowerFailureWhileFilesMakeRoomLosesNothing(String lost) throws Exception {
+        var leader = rewriting(41);
+        var calls = 0;
+        for (var hasFailed = true; hasFailed; calls++) {
+            var replica = afterLosing(lost);
+            replica.disk.losePowerAfter(calls);
+            try {
+                replica.receiveFiles(leader);
+            } catch (IOException failure) {
+                assertThat(replica.disk.hasPower()).as("%s", failure).isFalse();
+            }
+            hasFailed = !replica.disk.hasPower();
+            replica.disk.cancelPowerFailure();
+            replica.restart();
+
+            // A partial file may have holes, which fails the first attempt to complete it.
+            catchIOException(() -> replica.receiveFiles(leader));
+            replica.install(leader);
+
+            assertThat(replica.content()).as("after call %d", calls).isEqualTo(leader.content());
+        }
+        assertThat(calls).isGreaterThan(10);
+    }
+
+    /// As a received file, it would not be fetched, and files that it covers would be deleted.
+    @ParameterizedTest
+    @CsvSource({"checkpoint", "delta"})
+    void aDamagedFileThatWasKeptAfterALossStandsInForNoOther(String lost) throws Exception {
+        var leader = rewriting(41);
+        var cleaned = leader.disk.list().stream().filter(name -> name.endsWith("-41.rev")).toList();
+        assertThat(cleaned).isNotEmpty();
+        for (var rotten : cleaned) {
+            var replica = rewriting(41);
+            replica.disk.flipBit(rotten, 0);
+            if (lost.equals("checkpoint")) {
+                Upkeep.keepWithoutCheckpoint(replica.disk);
+            }
+            replica.revertTo(rewriting(lost.equals("checkpoint") ? 0 : 40));
+
+            replica.install(leader);
+            replica.scrub();
+
+            assertThat(replica.store.upkeep().recheck()).isEmpty();
+            assertThat(replica.disk.list()).contains(rotten.replace(".rev", ".kept"));
+            assertThat(replica.content()).isEqualTo(leader.content());
+        }
     }
 
     private static long lastRevisionOf(String file) {

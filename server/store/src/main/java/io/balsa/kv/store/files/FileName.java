@@ -30,11 +30,11 @@ record FileName(long first, long last, long cleanedAt) {
     /// A file of an unfinished transfer.
     static final String RECEIVING = ".receiving";
 
-    /// A file of a finished transfer that is not in use yet.
+    /// A verified file that is not in use yet: of a finished transfer, or of a lost checkpoint.
     static final String RECEIVED = ".received";
 
-    /// A file with revisions that a lost log cannot replay. It may lack its block table, and is
-    /// never in use again: only repairs and salvages read it.
+    /// A file with revisions that a lost log cannot replay, or a damaged one of a lost checkpoint.
+    /// It may lack its block table, and is never in use again: only repairs and salvages read it.
     static final String KEPT = ".kept";
 
     /// The unfinished output of a [Rebuild].

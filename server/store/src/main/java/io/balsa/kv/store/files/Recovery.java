@@ -207,6 +207,20 @@ final class Recovery {
         }
     }
 
+    /// A received file stands in for those that it covers, so only an intact one may become that.
+    static void keepForLaterCheckpoint(Disk disk, FileName name) throws IOException {
+        var suffix = RECEIVED;
+        var file = RevisionFile.open(disk, name, FINISHED);
+        try {
+            file.verify();
+        } catch (IOException _) {
+            suffix = KEPT;
+        } finally {
+            file.close();
+        }
+        disk.rename(name.toString(), name.with(suffix));
+    }
+
     /// See [Upkeep#keepBeyond]. Can be repeated after a crash.
     static void keepBeyond(Checkpoint checkpoint, Disk disk) throws IOException {
         for (var name : FileName.list(disk, FINISHED)) {
@@ -256,7 +270,7 @@ final class Recovery {
             disk.delete(name);
         }
         for (var name : cleanedFurther) {
-            disk.rename(name.toString(), name.with(RECEIVED));
+            keepForLaterCheckpoint(disk, name);
         }
         var files = new ArrayList<RevisionFile>();
         for (var candidate : chosen) {

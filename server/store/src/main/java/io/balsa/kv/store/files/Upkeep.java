@@ -82,10 +82,11 @@ public final class Upkeep implements Closeable {
     }
 
     /// Keeps the files of a stopped member that has lost its checkpoint, as if they had been
-    /// received. A start from an older one would delete those that are cleaned further.
+    /// received. A start from an older one would delete those that are cleaned further. It reads
+    /// them all, and keeps the damaged ones for repairs only.
     public static void keepWithoutCheckpoint(Disk disk) throws IOException {
         for (var name : FileName.list(disk, FileName.FINISHED)) {
-            disk.rename(name.toString(), name.with(FileName.RECEIVED));
+            Recovery.keepForLaterCheckpoint(disk, name);
         }
         keepBeyond(Checkpoint.NONE, disk);
     }
