@@ -37,8 +37,8 @@ import java.util.stream.Stream;
 /// also marks the voters that it cannot replicate to. Each removes that mark when it is back.
 ///
 /// A learner has no quota that counts. It declines its automatic promotion until it has applied the
-/// store and found that it fits. If it cannot hold a store that the voters can, it fails, rather
-/// than become a voter that is short of space from the start.
+/// store and found that it fits. If its heap cannot hold a store that the voters can, it fails. It
+/// waits for disk space, which cleaning or another program may free at any moment.
 ///
 /// It compares what is replicated with what should be, so a command that is lost, or applied late,
 /// is corrected by a later check.
@@ -89,7 +89,7 @@ public final class QuotaReplication {
         clock.repeatUnlessBusy(this::poll, PERIOD_NANOS);
     }
 
-    /// Completes with the cause if this member is a learner that cannot hold the store.
+    /// Completes with the cause if this member is a learner whose heap cannot hold the store.
     public CompletableFuture<Throwable> failure() {
         return failure;
     }
@@ -146,8 +146,8 @@ public final class QuotaReplication {
                         .thenAccept(fits -> switches.promote(mayPromote && fits)));
     }
 
-    /// Whether this learner has as much space as the voters. It fails if it lacks heap or disk
-    /// space while they accept puts. One that stays a learner only needs the heap.
+    /// Whether this learner has as much space as the voters. It fails if it lacks heap space while
+    /// they accept puts. One that stays a learner only needs the heap.
     private boolean checkFit(StoreSpace space, boolean awaitsPromotion) {
         var configured = settings.get();
         var own =
@@ -162,7 +162,7 @@ public final class QuotaReplication {
             return true;
         }
         var reason = "this learner cannot hold the store: " + lacking(problem, space, own);
-        if (!space.isFull() && problem != Problem.STORE_FULL) {
+        if (!space.isFull() && problem == Problem.INDEX_FULL) {
             failure.complete(new IllegalStateException(reason));
         } else if (awaitsPromotion && !hasWarned) {
             hasWarned = true;
@@ -182,8 +182,7 @@ public final class QuotaReplication {
                             + " Restart it with a larger disk or limit")
                     .formatted(space.sizeBytes(), own.bytes());
         }
-        return ("only %d MiB of disk space are free. Restart it with a larger disk, or free disk"
-                        + " space")
+        return "only %d MiB of disk space are free. Free disk space, or give it a larger disk"
                 .formatted(disk.freeBytes() >> 20);
     }
 

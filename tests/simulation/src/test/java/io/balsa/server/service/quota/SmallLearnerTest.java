@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A learner that cannot hold the store stops before it becomes a voter, and says what to raise.
+/// A learner that cannot hold the store does not become a voter, and says what to raise.
 class SmallLearnerTest {
     private static final Map<String, String> SETTINGS = Map.of("internal.file_bytes", "65536");
 
@@ -38,18 +38,26 @@ class SmallLearnerTest {
 
         var learner = add(leader, Map.of("limits.index_bytes_max", "20000"));
 
-        assertStops(learner, leader, "limits.index_bytes_max");
+        var failure = learner.running().member().failure();
+        // The simulator throws for a stop.
+        var _ = catchThrowable(() -> members.await(failure::isDone));
+        assertThat(failure.getNow(null)).hasMessageContaining("limits.index_bytes_max");
+        assertThat(leader.state().membership().isVoter(learner.id())).isFalse();
     }
 
     @Test
-    void stopsIfItsDiskIsTooSmall() {
+    void waitsUntilItsDiskHasSpace() {
         var leader = members.alone(SETTINGS);
         fill(leader);
         var learner = add(leader, Map.of());
 
         learner.disk().limitCapacity(learner.disk().usedBytes() + 200_000);
 
-        assertStops(learner, leader, "larger disk");
+        members.advance(Duration.ofSeconds(30));
+        assertThat(learner.isUp()).isTrue();
+        assertThat(leader.state().membership().isVoter(learner.id())).isFalse();
+        learner.disk().limitCapacity(Long.MAX_VALUE);
+        members.await(() -> leader.state().membership().isVoter(learner.id()));
     }
 
     @Test
@@ -88,14 +96,6 @@ class SmallLearnerTest {
 
         members.await(() -> leader.state().membership().isVoter(learner.id()));
         assertThat(members.cluster().world().violation()).isNull();
-    }
-
-    private void assertStops(SimulatedServer learner, SimulatedServer leader, String remedy) {
-        var failure = learner.running().member().failure();
-        // The simulator throws for a stop unless it restarts the member, as for a full disk.
-        var _ = catchThrowable(() -> members.await(failure::isDone));
-        assertThat(failure.getNow(null)).hasMessageContaining(remedy);
-        assertThat(leader.state().membership().isVoter(learner.id())).isFalse();
     }
 
     private void fill(SimulatedServer leader) {
