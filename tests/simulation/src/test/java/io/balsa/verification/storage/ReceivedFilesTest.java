@@ -212,7 +212,7 @@ class ReceivedFilesTest {
     @CsvSource({"checkpoint,40", "checkpoint,41", "log,40", "log,41"})
     void filesThatWereKeptAfterALossMakeRoomToo(String lost, int leaderIndex) throws Exception {
         var leader = rewriting(leaderIndex);
-        var replica = afterLosing(lost);
+        var replica = afterLosing(lost, 5_000);
 
         replica.install(leader);
         replica.restart();
@@ -223,7 +223,7 @@ class ReceivedFilesTest {
     @ParameterizedTest
     @CsvSource({"checkpoint", "log"})
     void keptFilesStayUnlessReceivedOnesHaveAllTheirRevisions(String lost) throws Exception {
-        var replica = afterLosing(lost);
+        var replica = afterLosing(lost, 5_000);
         var later = replica.disk.list().stream().filter(name -> lastRevisionOf(name) > 21).toList();
 
         replica.receiveFiles(rewriting(20));
@@ -231,13 +231,22 @@ class ReceivedFilesTest {
         assertThat(replica.disk.list()).containsAll(later);
     }
 
+    /// The disk has little more space than a transfer without a failure needs.
+    ///
+    /// @param moreBytes for the one file that ends after the checkpoint: if the restart can use it,
+    ///   it is fetched again
     @ParameterizedTest
-    @CsvSource({"checkpoint", "log"})
-    void aPowerFailureWhileFilesMakeRoomLosesNothing(String lost) throws Exception {
-        var leader = rewriting(41);
+    @CsvSource({"checkpoint,40,0", "checkpoint,41,0", "log,40,2400", "log,41,0"})
+    void aPowerFailureWhileFilesMakeRoomLosesNothing(String lost, int leaderIndex, int moreBytes)
+            throws Exception {
+        var leader = rewriting(leaderIndex);
+        var spareBytes = 0;
+        while (!fits(afterLosing(lost, spareBytes), leader)) {
+            spareBytes += 200;
+        }
         var calls = 0;
         for (var hasFailed = true; hasFailed; calls++) {
-            var replica = afterLosing(lost);
+            var replica = afterLosing(lost, spareBytes + moreBytes);
             replica.disk.losePowerAfter(calls);
             try {
                 replica.receiveFiles(leader);
@@ -249,12 +258,16 @@ class ReceivedFilesTest {
             replica.restart();
 
             // A partial file may have holes, which fails the first attempt to complete it.
-            catchIOException(() -> replica.receiveFiles(leader));
+            var _ = fits(replica, leader);
             replica.install(leader);
 
             assertThat(replica.content()).as("after call %d", calls).isEqualTo(leader.content());
         }
         assertThat(calls).isGreaterThan(10);
+    }
+
+    private static boolean fits(Replica replica, Replica leader) {
+        return catchIOException(() -> replica.receiveFiles(leader)) == null;
     }
 
     /// As a received file, it would not be fetched, and files that it covers would be deleted.
@@ -286,7 +299,7 @@ class ReceivedFilesTest {
     }
 
     /// Its files end at other revisions than those of [#rewriting], and its disk is nearly full.
-    private static Replica afterLosing(String lost) throws IOException {
+    private static Replica afterLosing(String lost, int spareBytes) throws IOException {
         var replica = rewriting(1);
         replica.store.files().open(EntryId.NONE, InputStream.nullInputStream()).close();
         replica.applyThrough(39);
@@ -298,7 +311,7 @@ class ReceivedFilesTest {
             Upkeep.keepWithoutCheckpoint(replica.disk);
             replica.revertTo(rewriting(0));
         }
-        replica.disk.limitCapacity(replica.disk.usedBytes() + 5_000);
+        replica.disk.limitCapacity(replica.disk.usedBytes() + spareBytes);
         return replica;
     }
 

@@ -148,6 +148,9 @@ final class FileTransfer implements StateFiles {
                     lacking.put(file, name);
                 }
             }
+            if (discards && !lacking.isEmpty()) { // A crash may have interrupted it.
+                discardCovered(List.copyOf(names.values()));
+            }
         }
         for (var name : FileName.list(disk, RECEIVING)) {
             if (!lacking.containsValue(name)) {
