@@ -450,16 +450,41 @@ class DataCommandIT {
         assertThat(salvaged()).contains("size", "large");
     }
 
-    @Test
-    void salvagesWhatAMemberHasKeptWhenItGaveUpItsLog() throws Exception {
+    /// On a small disk, received files take the place of kept ones.
+    @ParameterizedTest
+    @ValueSource(strings = {".kept", ".received"})
+    void salvagesWhatAMemberHasKeptWhenItGaveUpItsLog(String suffix) throws Exception {
         stopWithAPutAfterTheSnapshot();
-        Upkeep.keepBeyond(Checkpoint.NONE, FileDisk.open(Path.of(data, "revisions")));
+        var revisions = FileDisk.open(Path.of(data, "revisions"));
+        Upkeep.keepBeyond(Checkpoint.NONE, revisions);
+        for (var name : revisions.list()) {
+            revisions.rename(name, name.replace(".kept", suffix));
+        }
         FileDisk.deleteDirectory(Path.of(data, "recovery"));
         FileDisk.deleteDirectory(Path.of(data, "log"));
         new SegmentFiles(FileDisk.open(Path.of(data, "log")), SegmentedLog.SEGMENT_BYTES).replace();
 
         assertThat(salvage(data)).contains("missing: log entries after");
         assertThat(salvaged()).contains("color", "blue", "size", "large");
+    }
+
+    @Test
+    void makesUpForAnEntryFromAReceivedFileThatHasReplacedAKeptOne() throws Exception {
+        var server = start("segmented", "internal.file_bytes", "65536");
+        var address = TestCluster.endpoint(server);
+        TestCluster.await(() -> TestCluster.leads(server));
+        CliRunner.run("put", "early", "damaged" + ".".repeat(70_000), "-e", address);
+        CliRunner.run("put", "late", "intact", "-e", address);
+        server.close();
+        var segment = Path.of(data, "log", "0000000001.log");
+        flipABit(segment, Files.readString(segment, ISO_8859_1).indexOf("damaged"));
+        var revisions = FileDisk.open(Path.of(data, "revisions"));
+        Upkeep.keepBeyond(Checkpoint.NONE, revisions);
+        var first = revisions.list().getFirst();
+        revisions.rename(first, first.replace(".kept", ".received"));
+
+        assertThat(salvage(data)).contains("have made up for the writes up to revision 4");
+        assertThat(salvaged()).contains("early", "damaged", "late", "intact");
     }
 
     /// The compare names a revision, which the missing entry has shifted.

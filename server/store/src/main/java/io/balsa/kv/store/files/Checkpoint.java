@@ -20,7 +20,7 @@ public record Checkpoint(long revision, long compactedRevision) {
     /// The files that may have later revisions, which a start cuts off or does not use.
     public List<String> filesBeyond(Disk disk) throws IOException {
         var names = new ArrayList<String>();
-        for (var suffix : List.of(FileName.FINISHED, FileName.TAIL, FileName.KEPT)) {
+        for (var suffix : FileName.WITH_RECORDS) {
             FileName.list(disk, suffix).stream()
                     .filter(name -> name.last() > revision)
                     .forEach(name -> names.add(name.with(suffix)));

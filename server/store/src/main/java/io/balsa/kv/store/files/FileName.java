@@ -40,6 +40,9 @@ record FileName(long first, long last, long cleanedAt) {
     /// The unfinished output of a [Rebuild].
     static final String REPAIRING = ".repairing";
 
+    /// The files whose records may exist nowhere else; a member's own first.
+    static final List<String> WITH_RECORDS = List.of(FINISHED, TAIL, KEPT, RECEIVED);
+
     /// By first revision; of files that start together, the one that supersedes the others first.
     static final Comparator<FileName> ORDER =
             Comparator.comparingLong(FileName::first)

@@ -34,15 +34,14 @@ public final class LatestInFiles implements Closeable {
 
     /// Reads the files of one member.
     ///
-    /// @param withReceived whether to include those that wait for a snapshot. They may be far ahead
-    ///   of its log, or its own if it has lost its snapshot
-    public void add(Disk disk, boolean withReceived) throws IOException {
-        var suffixes = new ArrayList<>(List.of(FileName.FINISHED, FileName.KEPT, FileName.TAIL));
-        if (withReceived) {
-            suffixes.add(FileName.RECEIVED);
-        }
-        for (var suffix : suffixes) {
+    /// @param withAhead whether to include received files that end after its own, and so may be far
+    ///   ahead of its log. Earlier ones always count, because they may have replaced its own
+    public void add(Disk disk, boolean withAhead) throws IOException {
+        for (var suffix : FileName.WITH_RECORDS) {
             for (var name : FileName.list(disk, suffix)) {
+                if (suffix.equals(FileName.RECEIVED) && name.last() > revision && !withAhead) {
+                    continue;
+                }
                 opened.add(disk.open(name.with(suffix)));
                 add(opened.getLast(), name);
                 cleanedAt = Math.max(cleanedAt, name.cleanedAt());

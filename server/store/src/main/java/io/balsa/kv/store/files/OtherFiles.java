@@ -114,7 +114,7 @@ public final class OtherFiles {
     }
 
     private static @Nullable FileName parse(String file) {
-        return Stream.of(FileName.FINISHED, FileName.RECEIVED, FileName.KEPT, FileName.TAIL)
+        return FileName.WITH_RECORDS.stream()
                 .flatMap(suffix -> Stream.ofNullable(FileName.parse(file, suffix)))
                 .findAny()
                 .orElse(null);

@@ -290,12 +290,12 @@ public final class Salvage {
         }
     }
 
-    /// Whether a member has later revisions, from a log that it has given up.
+    /// Whether a member has later revisions: from a log that it has given up, or fetched since.
     private boolean hasKeptMore(List<Source> sources) throws IOException {
         var reached = new Checkpoint(store.revision(), store.compactedRevision());
         for (var source : sources) {
             if (reached.filesBeyond(source.revisions).stream()
-                    .anyMatch(name -> name.endsWith(".kept"))) {
+                    .anyMatch(name -> name.matches(".*\\.(kept|received)"))) {
                 return true;
             }
         }
@@ -313,8 +313,9 @@ public final class Salvage {
         }
         isBridged = true;
         try (var files = new LatestInFiles()) {
+            var withAhead = last.index() == 0 || log.after(last.index()).isEmpty();
             for (var source : sources) {
-                files.add(source.revisions, last.index() == 0);
+                files.add(source.revisions, withAhead);
             }
             var lastPut = files.lastPut();
             if (lastPut != null && lastPut.modRevision() > before) {
