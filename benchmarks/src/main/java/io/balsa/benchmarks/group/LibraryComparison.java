@@ -112,7 +112,7 @@ public final class LibraryComparison {
                         GroupProcess.java(arguments.text("java"), arguments.classPath(name)));
         command.addAll(List.of(GroupMain.class.getName(), name.split("@", -1)[0]));
         command.add(Files.createDirectory(data.resolve(name)).toString());
-        return command;
+        return List.copyOf(command);
     }
 
     /// Runs each load twice, because a change of load triggers recompilation.

@@ -26,6 +26,7 @@ public final class CallQueue<P> {
     private final Supplier<CallFailure> timedOut;
 
     /// Guarded by this.
+    @SuppressWarnings("UndefinedEquals") // Futures are compared by identity.
     private final Set<CompletableFuture<P>> waiting = new LinkedHashSet<>();
 
     /// Called under the queue's monitor.

@@ -63,8 +63,9 @@ final class CertificatePath {
         this.purpose = purpose;
     }
 
+    /// The certificates of the path, without the trusted one that issued the last.
+    ///
     /// @param presented the certificate, followed by intermediate CAs in any order
-    /// @return the certificates of the path, without the trusted one that issued the last
     /// @throws CertificateException if there is no valid path
     static List<X509Certificate> verify(
             List<X509Certificate> trusted, List<X509Certificate> presented, Purpose purpose)

@@ -43,7 +43,7 @@ class MergedJarIT {
                         .isGreaterThanOrEqualTo(ClassFile.JAVA_6_VERSION);
                 // Java checks the code of a class before it initializes it.
                 var type = name.replace(".class", "").replace('/', '.');
-                assertThat(Class.forName(type, true, loader)).isNotNull();
+                assertThat(Class.forName(type, true, loader).getName()).isEqualTo(type);
             }
         }
     }

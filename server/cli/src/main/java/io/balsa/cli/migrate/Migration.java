@@ -91,10 +91,8 @@ final class Migration {
                                 writer.revision(),
                                 writer.revision() - first,
                                 since(start).toMillis()));
-        while (!isSwitch) {
-            round(feed);
-            reconcileLeasesIfDue();
-            EtcdConnection.pause();
+        if (!isSwitch) {
+            followForever(feed);
         }
         verify();
         writer.reconcileLeases(CopiedLeases.GRACE);
@@ -105,6 +103,14 @@ final class Migration {
         } catch (CommandLineFailure failure) {
             throw failure.note(
                     "etcd may reject puts: run this command again, or `etcdctl alarm disarm`.");
+        }
+    }
+
+    private void followForever(ChangeFeed feed) throws InterruptedException {
+        while (true) {
+            round(feed);
+            reconcileLeasesIfDue();
+            EtcdConnection.pause();
         }
     }
 

@@ -53,7 +53,7 @@ final class ModelRules {
             }
             paths.addAll(through);
         }
-        return paths;
+        return List.copyOf(paths);
     }
 
     private static List<List<Operation>> product(

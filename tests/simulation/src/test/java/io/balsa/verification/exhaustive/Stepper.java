@@ -140,7 +140,7 @@ final class Stepper {
             outcomes.add(
                     new Outcome(interner.intern(after, raft, now), numbers(), false, violation));
             outcomes.addAll(crashes);
-            return outcomes;
+            return List.copyOf(outcomes);
         }
 
         private int[] numbers() {

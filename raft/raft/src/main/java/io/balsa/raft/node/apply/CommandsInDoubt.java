@@ -100,7 +100,7 @@ final class CommandsInDoubt<R> {
             }
             for (var entry : entries) {
                 if (entry.id().term() > term) {
-                    return absent;
+                    return Set.copyOf(absent);
                 }
                 absent.remove(entry.payload());
                 bytes += NodeLimits.ENTRY_BYTES + entry.payloadBytes();

@@ -108,7 +108,7 @@ final class LeaderWait<R> {
         var limit = budget.add(kept.size(), kept.stream().mapToLong(LeaderWait::bytes).sum());
         if (limit != null) {
             replies.reject(kept, limit.exceeded());
-            return List.of();
+            return new ArrayList<>();
         }
         waiting.addAll(kept);
         lastReason = reason;

@@ -9,6 +9,7 @@ import io.balsa.server.service.runtime.ServiceRuntime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -128,7 +129,7 @@ public final class RecentMetrics {
                         var now = counter.getAsDouble();
                         var growth = now - before;
                         before = now;
-                        return growth / MILLISECONDS.toSeconds(INTERVAL_MILLIS);
+                        return growth / Duration.ofMillis(INTERVAL_MILLIS).toSeconds();
                     }
                 });
     }

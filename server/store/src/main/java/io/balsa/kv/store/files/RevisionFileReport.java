@@ -53,6 +53,6 @@ public record RevisionFileReport(String file, long bytes, List<String> corruptio
                 found.add("%s (offset %,d)".formatted(corrupt.getMessage(), table.position(block)));
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 }

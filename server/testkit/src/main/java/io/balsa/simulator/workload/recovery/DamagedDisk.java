@@ -133,11 +133,9 @@ final class DamagedDisk {
             }
         }
         if (frames.size() > 1) {
-            var frame =
-                    frames.get(
-                            Math.max(
-                                    random.nextInt(frames.size() - 1),
-                                    random.nextInt(frames.size() - 1)));
+            var one = random.nextInt(frames.size() - 1);
+            var another = random.nextInt(frames.size() - 1);
+            var frame = frames.get(Math.max(one, another));
             firstDamaged = frame.marker.getLong(8);
             endOfDamaged = firstDamaged + frame.marker.getInt(20);
             flip(frame.file, frame.position + random.nextInt(frame.marker.getInt(16)));
