@@ -66,7 +66,7 @@
     <maven.compiler.release>${java.version}</maven.compiler.release>
     <maven.compiler.testRelease>${java.version}</maven.compiler.testRelease>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- Builds are reproducible if Maven runs on the same Java version. -->
+    <!-- Builds are reproducible with the same JDK. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!--
@@ -86,6 +86,9 @@
     <!-- For a fast inner loop: no format check, no Error Prone, no warnings as errors. -->
     <skipChecks>false</skipChecks>
 
+    <skipTests>false</skipTests>
+    <!-- Failsafe itself ignores -DskipTests. -->
+    <skipITs>${skipTests}</skipITs>
     <!-- JUnit tags that scripts/nightly.sh runs. -->
     <excludedGroups>nightly,soak,mutants</excludedGroups>
     <test.timeout>5 m</test.timeout>
@@ -508,7 +511,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -527,9 +530,10 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <fork>true</fork>
+            <executable>${java.home}/bin/javac</executable>
             <!-- A forked javac exits before the optimizing JIT compiler would pay off. -->
             <compilerArgs>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
@@ -547,24 +551,23 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <!-- 4 and later need Maven 3.9. -->
-          <version>3.10.3</version>
+          <version>5.1.14</version>
           <configuration>
-            <protocVersion>${protobuf.version}</protocVersion>
-            <binaryMavenPlugins>
-              <binaryMavenPlugin>
+            <protoc>${protobuf.version}</protoc>
+            <plugins>
+              <plugin kind="binary-maven">
                 <groupId>io.grpc</groupId>
                 <artifactId>protoc-gen-grpc-java</artifactId>
                 <version>${grpc.version}</version>
                 <!-- Its default is an annotation that Java no longer has. -->
                 <options>@generated=omit</options>
-              </binaryMavenPlugin>
-            </binaryMavenPlugins>
+              </plugin>
+            </plugins>
           </configuration>
           <executions>
             <execution>
@@ -577,12 +580,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <properties>
               <configurationParameters>
@@ -600,12 +603,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
         </plugin>
         <!--
           For deploy/shaded-client and deploy/shaded-embedded, which must relocate alike. Their jars
@@ -615,7 +618,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-shade-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.6.2</version>
           <configuration>
             <dependencyReducedPomLocation>${project.basedir}/.published-pom.xml</dependencyReducedPomLocation>
             <artifactSet>
@@ -753,7 +756,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <useModulePath>false</useModulePath>
           <properties>
@@ -773,7 +776,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
         <executions>
           <execution>
             <phase>install</phase>
@@ -788,7 +791,7 @@
         <artifactId>maven-javadoc-plugin</artifactId>
         <version>3.12.0</version>
         <configuration>
-          <!-- Class path mode, because the Java that runs Maven may not read our module descriptors. -->
+          <!-- Class path mode, because several of our dependencies have no module descriptor. -->
           <legacyMode>true</legacyMode>
           <sourceFileExcludes>
             <exclude>**/module-info.java</exclude>
@@ -810,18 +813,25 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
         <executions>
           <execution>
-            <id>install JDK 25, for instance from https://adoptium.net</id>
             <goals>
-              <goal>select-jdk-toolchain</goal>
+              <goal>enforce</goal>
             </goals>
             <configuration>
-              <version>[25,26)</version>
-              <!-- Always select a toolchain, so that forked tools are found even if Maven runs on it. -->
-              <useJdk>Never</useJdk>
+              <rules>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>Balsa needs Maven 3.10 or later: see https://maven.apache.org.</message>
+                </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,26)</version>
+                  <message>Set JAVA_HOME to a JDK 25, for instance from https://adoptium.net.</message>
+                </requireJavaVersion>
+              </rules>
             </configuration>
           </execution>
         </executions>
@@ -840,7 +850,7 @@
             </goals>
             <configuration>
               <skip>${skipChecks}</skip>
-              <executable>java</executable>
+              <executable>${java.home}/bin/java</executable>
               <includePluginDependencies>true</includePluginDependencies>
               <arguments>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
@@ -869,7 +879,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>javac</executable>
+              <executable>${java.home}/bin/javac</executable>
               <!-- Created if it does not exist. -->
               <workingDirectory>${project.basedir}/target</workingDirectory>
               <includePluginDependencies>true</includePluginDependencies>
@@ -905,7 +915,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-install-plugin</artifactId>
-        <version>3.1.4</version>
+        <version>3.2.0</version>
         <executions>
           <execution>
             <id>default-install</id>
@@ -998,56 +1008,6 @@
         <buf.platform>osx-${buf.architecture}</buf.platform>
         <rocksdb.platform>osx</rocksdb.platform>
       </properties>
-    </profile>
-    <!--
-      maven-jar-plugin uses the jar tool of the Java that runs Maven, which may be too old to read a
-      Java 25 module descriptor. The toolchain's jar tool adds the descriptor instead.
-    -->
-    <profile>
-      <id>modular-jar</id>
-      <activation>
-        <file>
-          <exists>${basedir}/src/main/java/module-info.java</exists>
-        </file>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-jar-plugin</artifactId>
-            <configuration>
-              <excludes>
-                <exclude>module-info.class</exclude>
-              </excludes>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>add-module-descriptor</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>jar</executable>
-                  <arguments>
-                    <argument>--update</argument>
-                    <argument>--file=${project.build.directory}/${project.build.finalName}.jar</argument>
-                    <argument>--date=${project.build.outputTimestamp}</argument>
-                    <argument>--module-version=${project.version}</argument>
-                    <argument>-C</argument>
-                    <argument>${project.build.outputDirectory}</argument>
-                    <argument>module-info.class</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!--
       A separate output directory, so that classes compiled without checks do not look up to date to

@@ -9,8 +9,7 @@ import java.util.Set;
 
 /// Checks the format of every Java file in the repository (`check`), or fixes it (`write`).
 ///
-/// A program of its own because the formatter needs a newer Java than Maven may run on. The build
-/// starts it with the JDK that it compiles with.
+/// A program of its own because the formatter needs access to javac's internal packages.
 final class Format {
     private static final Set<String> GENERATED = Set.of("target", ".git", ".balsa");
 

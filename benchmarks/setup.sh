@@ -67,7 +67,7 @@ build_benchmarks() {
 # build_peer NAME INTERFACE CLASS: downloads a library, compiles its adapters, and adds its class path to `peers`. Each
 # gets its own, ahead of Balsa's, because they need other versions of the same dependencies.
 build_peer() {
-  local to=$here/target/peers/$1 plugin=org.apache.maven.plugins:maven-dependency-plugin:3.9.0
+  local to=$here/target/peers/$1 plugin=org.apache.maven.plugins:maven-dependency-plugin:3.11.0
   if [ ! -d "$to/classes" ]; then
     mvn -q -B -ntp -f "$here/peers/$1/pom.xml" "$plugin:copy-dependencies" -DoutputDirectory="$to"
     if [ "$1" = jraft ]; then

@@ -13,7 +13,6 @@ possible_jdks() {
   fi
   printf '%s\n' /usr/lib/jvm/* /opt/java/* /Library/Java/JavaVirtualMachines/*/Contents/Home \
     "$HOME"/.sdkman/candidates/java/* "$HOME"/.jdks/*
-  sed -n 's|.*<jdkHome>\(.*\)</jdkHome>.*|\1|p' "$HOME/.m2/toolchains.xml" 2>/dev/null || true
 }
 
 # Reads the version from the file `release` of a JDK, so that no candidate has to be started.

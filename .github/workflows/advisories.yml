@@ -21,6 +21,8 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with: {maven-version: 3.10.3}
       - run: mvn -B -ntp package -Psbom -Dmaven.test.skip -DskipChecks -pl deploy/packages -am
       - run: cp deploy/packages/target/unchecked/balsa-*.cdx.json balsa.cdx.json
       - uses: google/osv-scanner-action/osv-scanner-action@v2.2.4

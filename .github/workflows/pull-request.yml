@@ -27,6 +27,8 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with: {maven-version: 3.10.3}
       - run: sudo apt-get update && sudo apt-get install -y etcd-server
       - run: .ci/run
 
@@ -47,6 +49,8 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with: {maven-version: 3.10.3}
       # What Java teams run on their own machines: the library, the embedded member and the JUnit extension.
       - run: >
           mvn -B -ntp verify -DskipChecks -am
@@ -64,5 +68,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with: {maven-version: 3.10.3}
       - run: sudo apt-get update && sudo apt-get install -y mkdocs mkdocs-material
       - run: scripts/site.sh

@@ -29,6 +29,8 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with: {maven-version: 3.10.3}
       - run: sudo apt-get update && sudo apt-get install -y etcd-server
       - run: .ci/run
       - run: |

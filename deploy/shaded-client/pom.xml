@@ -129,7 +129,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>javac</executable>
+              <executable>${java.home}/bin/javac</executable>
               <arguments>
                 <argument>-J-XX:TieredStopAtLevel=1</argument>
                 <argument>--release=17</argument>
@@ -149,7 +149,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>jar</executable>
+              <executable>${java.home}/bin/jar</executable>
               <arguments>
                 <argument>-J-XX:TieredStopAtLevel=1</argument>
                 <argument>--update</argument>

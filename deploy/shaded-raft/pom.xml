@@ -128,7 +128,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>javac</executable>
+              <executable>${java.home}/bin/javac</executable>
               <arguments>
                 <argument>-J-XX:TieredStopAtLevel=1</argument>
                 <argument>--release=${library.java.version}</argument>
@@ -148,7 +148,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>jar</executable>
+              <executable>${java.home}/bin/jar</executable>
               <arguments>
                 <argument>-J-XX:TieredStopAtLevel=1</argument>
                 <argument>--update</argument>

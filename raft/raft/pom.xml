@@ -93,7 +93,7 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
           <!-- Each protocol has its own marshaller. -->
-          <binaryMavenPlugins combine.self="override" />
+          <plugins combine.self="override" />
         </configuration>
       </plugin>
     </plugins>

@@ -71,7 +71,7 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
           <!-- The backup's format has no gRPC service. -->
-          <binaryMavenPlugins combine.self="override" />
+          <plugins combine.self="override" />
         </configuration>
       </plugin>
     </plugins>

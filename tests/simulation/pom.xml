@@ -14,7 +14,6 @@
 
   <properties>
     <unpublished>true</unpublished>
-    <skipTests>false</skipTests>
     <test.classes>concurrent</test.classes>
     <!-- The optimizing JIT compiler pays off only after minutes: it doubles a build's CPU time. -->
     <long.test.jvm>-XX:+UseSerialGC</long.test.jvm>

@@ -10,7 +10,6 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-static-analysis</artifactId>
-  <packaging>pom</packaging>
   <description>Runs Error Prone and NullAway over all modules in one compilation.</description>
 
   <properties>
@@ -273,11 +272,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
-            <id>sources</id>
-            <phase>compile</phase>
-            <goals>
-              <goal>compile</goal>
-            </goals>
+            <id>default-compile</id>
             <configuration>
               <compileSourceRoots>
                 <root>${project.basedir}/../..</root>
