@@ -118,52 +118,52 @@
     <maven.source.skip>${unpublished}</maven.source.skip>
     <maven.javadoc.skip>${unpublished}</maven.javadoc.skip>
 
-    <assertj.version>3.27.6</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <assertj.version>3.27.7</assertj.version>
+    <archunit.version>1.5.1</archunit.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <buf.architecture>x86_64</buf.architecture>
     <buf.platform>linux-${buf.architecture}</buf.platform>
     <buf.version>1.61.0</buf.version>
-    <errorprone.version>2.50.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
-    <grpc.version>1.83.1</grpc.version>
-    <gson.version>2.14.0</gson.version>
-    <guava.version>33.6.0-android</guava.version>
-    <h2.version>2.4.240</h2.version>
+    <grpc.version>1.86.0</grpc.version>
+    <gson.version>2.15.0</gson.version>
+    <guava.version>33.8.0-android</guava.version>
+    <h2.version>2.6.260</h2.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <codemirror.version>5.65.21</codemirror.version>
     <htm.version>3.1.1</htm.version>
-    <js-yaml.version>4.3.1</js-yaml.version>
-    <jackson.version>2.22.4</jackson.version>
+    <js-yaml.version>4.3.3</js-yaml.version>
+    <jackson.version>2.23.1</jackson.version>
     <jagged.version>1.0.0</jagged.version>
     <java-jwt.version>4.6.2</java-jwt.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <lincheck.version>3.7</lincheck.version>
-    <logback.version>1.6.6</logback.version>
-    <lucene.version>10.3.2</lucene.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <microprofile-config.version>3.1</microprofile-config.version>
-    <netty.version>4.2.18.Final</netty.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <opentelemetry.version>1.62.0</opentelemetry.version>
+    <logback.version>1.6.10</logback.version>
+    <lucene.version>10.6.0</lucene.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <microprofile-config.version>3.1.3</microprofile-config.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
     <picocli.version>4.7.7</picocli.version>
-    <protobuf.version>4.36.1</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <rocksdb.platform>linux64</rocksdb.platform>
-    <rocksdb.version>11.8.1</rocksdb.version>
-    <shedlock.version>7.9.0</shedlock.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
+    <shedlock.version>7.12.0</shedlock.version>
     <shedlock-tests.version>6.6.1</shedlock-tests.version>
     <sigtest.version>2.6</sigtest.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
-    <spring-boot.version>4.2.0</spring-boot.version>
-    <spring-integration.version>7.2.0</spring-integration.version>
-    <swagger-parser.version>2.1.35</swagger-parser.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <spring-integration.version>7.2.1</spring-integration.version>
+    <swagger-parser.version>2.1.49</swagger-parser.version>
     <uplot.version>1.6.30</uplot.version>
-    <vertx.version>5.0.7</vertx.version>
-    <weld.version>6.0.4.Final</weld.version>
+    <vertx.version>5.2.5</vertx.version>
+    <weld.version>6.0.5.Final</weld.version>
   </properties>
 
   <dependencyManagement>

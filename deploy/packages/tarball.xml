@@ -47,7 +47,6 @@
       <excludes>
         <exclude>io.balsa:balsa-s3</exclude>
         <exclude>software.amazon.awssdk:*</exclude>
-        <exclude>software.amazon.eventstream:*</exclude>
         <exclude>org.reactivestreams:*</exclude>
       </excludes>
     </dependencySet>
@@ -58,7 +57,6 @@
       <includes>
         <include>io.balsa:balsa-s3</include>
         <include>software.amazon.awssdk:*</include>
-        <include>software.amazon.eventstream:*</include>
         <include>org.reactivestreams:*</include>
       </includes>
     </dependencySet>

@@ -20,6 +20,14 @@
 
   <dependencyManagement>
     <dependencies>
+      <!-- The tests run the unshaded modules, whose generated code rejects Spring Boot's older protobuf. -->
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-bom</artifactId>
+        <version>${protobuf.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-dependencies</artifactId>

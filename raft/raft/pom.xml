@@ -15,6 +15,8 @@
 
   <properties>
     <maven.compiler.release>${library.java.version}</maven.compiler.release>
+    <!-- "fallthrough" and "serial" warn about the code that protoc generates. -->
+    <lint>all,-fallthrough,-serial,-try,-processing,-missing-explicit-ctor,-path,-requires-automatic,-requires-transitive-automatic</lint>
     <test.classes>concurrent</test.classes>
     <!-- Many tests mostly wait for timeouts. -->
     <test.classes.per.core>3</test.classes.per.core>

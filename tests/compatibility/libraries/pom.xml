@@ -61,7 +61,7 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
-      <version>3.27.6</version>
+      <version>3.27.7</version>
     </dependency>
   </dependencies>
 
@@ -71,11 +71,11 @@
     <plugins>
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <testIncludes>
             <testInclude>**/${test}.java</testInclude>
@@ -86,7 +86,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <test>${test},${raft.test}</test>
         </configuration>
@@ -121,7 +121,7 @@
           <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-dependencies</artifactId>
-            <version>3.5.7</version>
+            <version>3.5.16</version>
             <type>pom</type>
             <scope>import</scope>
           </dependency>
@@ -145,7 +145,7 @@
           <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-dependencies</artifactId>
-            <version>4.1.0</version>
+            <version>4.1.4</version>
             <type>pom</type>
             <scope>import</scope>
           </dependency>
@@ -213,7 +213,7 @@
           <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-dependencies</artifactId>
-            <version>3.5.7</version>
+            <version>3.5.16</version>
             <type>pom</type>
             <scope>import</scope>
           </dependency>

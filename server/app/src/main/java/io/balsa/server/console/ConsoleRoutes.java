@@ -116,7 +116,7 @@ public final class ConsoleRoutes {
                     "codemirror-yaml.js",
                     CODEMIRROR + "mode/yaml/yaml.js",
                     "js-yaml.js",
-                    "/META-INF/resources/webjars/js-yaml/4.3.1/dist/js-yaml.mjs");
+                    "/META-INF/resources/webjars/js-yaml/4.3.3/dist/js-yaml.mjs");
 
     private static final Map<String, String> CONTENT_TYPES =
             Map.of(

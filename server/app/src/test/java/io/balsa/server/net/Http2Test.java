@@ -580,12 +580,14 @@ class Http2Test {
     void aMalformedRequestEndsOnlyItsOwnStream() throws Exception {
         connect(PortFixture.echo(), MIB);
 
-        request(1, "HEAD", "/a b", true);
+        request(1, "HEAD", "/%zz", true);
         request(3, "GET", "/a".repeat(200), true);
-        request(5, "GET", "/a", true);
+        request(5, "GET", "/a b", true);
+        request(7, "GET", "/a", true);
 
         assertThat(responses())
-                .contains("1 status 400", "1 data END", "3 status 400", "5 status 200");
+                .contains("1 status 400", "1 data END", "3 status 400")
+                .contains("5 reset PROTOCOL_ERROR", "7 status 200");
     }
 
     /// Returns the writes from now on, which never complete.

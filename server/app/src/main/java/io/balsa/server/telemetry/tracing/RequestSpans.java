@@ -79,20 +79,11 @@ final class RequestSpans {
     /// Traces requests over gRPC.
     record GrpcSpans(Tracer tracer) implements ServerInterceptor {
         private static final TextMapGetter<Metadata> HEADERS =
-                new TextMapGetter<>() {
-                    @Override
-                    public Iterable<String> keys(Metadata headers) {
-                        return headers.keys();
-                    }
-
-                    @Override
-                    public @Nullable String get(@Nullable Metadata headers, String name) {
-                        return headers == null
+                (headers, name) ->
+                        headers == null
                                 ? null
                                 : headers.get(
                                         Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER));
-                    }
-                };
 
         @Override
         public <Q, A> ServerCall.Listener<Q> interceptCall(
@@ -149,17 +140,7 @@ final class RequestSpans {
         private static final int SERVER_ERRORS = 500;
 
         private static final TextMapGetter<HttpRequest> HEADERS =
-                new TextMapGetter<>() {
-                    @Override
-                    public Iterable<String> keys(HttpRequest request) {
-                        return request.headers().keySet();
-                    }
-
-                    @Override
-                    public @Nullable String get(@Nullable HttpRequest request, String name) {
-                        return request == null ? null : request.header(name).orElse(null);
-                    }
-                };
+                (request, name) -> request == null ? null : request.header(name).orElse(null);
 
         @Override
         public CompletionStage<HttpResponse> handle(HttpRequest request) {
