@@ -23,8 +23,8 @@ provide() {
       promtool) from_debian promtool prometheus ;;
       xz) from_debian xz xz-utils ;;
       python) python3 -c 'import ensurepip' 2>/dev/null || apt_install python3-venv ;;
-      go) from_conda go go-nocgo=1.26 ;;
-      npm) from_conda npm nodejs ;;
+      go) from_conda go go-nocgo=1.27 ;;
+      npm) from_conda npm nodejs=26 ;;
       weed) from_conda weed seaweedfs=4.18 ;;
       kubernetes) from_conda kube-apiserver kubernetes-{server,node,client}=$kubernetes ;;
       helm) from_conda helm kubernetes-helm ;;

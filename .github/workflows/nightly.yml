@@ -30,10 +30,15 @@ jobs:
             17
             25
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with: {maven-version: 3.10.3}
       - uses: actions/setup-go@v5
         with:
-          go-version: stable
+          go-version: "1.27"
           cache: false
+      - uses: actions/setup-node@v4
+        with: {node-version: 26}
+      - uses: actions/setup-python@v5 # The version is in .python-version.
       - uses: mamba-org/setup-micromamba@v2
       # Root installs packages, and creates namespaces and mounts. A suite that cannot run fails the job.
       - run: sudo --preserve-env env "PATH=$PATH" "JAVA17_HOME=$JAVA_HOME_17_X64" scripts/nightly.sh ${{ matrix.suites }}

@@ -3,7 +3,7 @@
 #
 #   tests/compatibility/coredns/run.sh
 #
-# Needs Go 1.26 or newer, which fetches CoreDNS. The first build takes minutes. scripts/cluster.sh lists the environment
+# Needs Go 1.27 or newer, which fetches CoreDNS. The first build takes minutes. scripts/cluster.sh lists the environment
 # variables. With ENDPOINTS, the tests run once against existing servers, such as etcd.
 set -euo pipefail
 # shellcheck source-path=SCRIPTDIR

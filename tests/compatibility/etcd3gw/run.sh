@@ -10,7 +10,7 @@ set -euo pipefail
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "${BASH_SOURCE[0]}")/../members.sh"
 
-version=2.7.0
+version=2.8.0
 # The tests take 40 seconds. If a rejected write ends their writer thread, they wait forever for its events, with etcd
 # too. On timeout, the log shows the stack of each thread.
 tests_seconds_max=300

@@ -4,7 +4,7 @@
 #
 #   tests/compatibility/go-client/run.sh
 #
-# Needs Go 1.26 or newer, which fetches the client, openssl and etcd. scripts/cluster.sh lists the environment variables.
+# Needs Go 1.27 or newer, which fetches the client, openssl and etcd. scripts/cluster.sh lists the environment variables.
 # With ENDPOINTS, the tests run once against existing servers, such as etcd.
 set -euo pipefail
 # shellcheck source-path=SCRIPTDIR

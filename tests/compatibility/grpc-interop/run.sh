@@ -3,7 +3,7 @@
 #
 #   tests/compatibility/grpc-interop/run.sh
 #
-# Needs Maven, which fetches the service, and Go 1.26 or newer, which fetches the cases. The cases for compressed
+# Needs Maven, which fetches the service, and Go 1.27 or newer, which fetches the cases. The cases for compressed
 # responses do not apply, because the port compresses none. BALSA_LIB names the jars of another build.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)

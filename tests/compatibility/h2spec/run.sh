@@ -3,7 +3,7 @@
 #
 #   tests/compatibility/h2spec/run.sh
 #
-# Needs openssl, and Go 1.26 or newer, which fetches h2spec. scripts/cluster.sh lists the environment variables.
+# Needs openssl, and Go 1.27 or newer, which fetches h2spec. scripts/cluster.sh lists the environment variables.
 # shellcheck disable=SC2034,SC2154 # The variables of scripts/cluster.sh.
 set -euo pipefail
 # shellcheck source-path=SCRIPTDIR

@@ -4,7 +4,7 @@
 #
 #   tests/compatibility/kubernetes/run.sh
 #
-# Needs Go 1.26 or newer, which fetches Kubernetes' libraries. The first build takes minutes. scripts/cluster.sh lists
+# Needs Go 1.27 or newer, which fetches Kubernetes' libraries. The first build takes minutes. scripts/cluster.sh lists
 # the environment variables. `go test .` in this directory runs the same suites against etcd, which passes them all.
 set -euo pipefail
 # shellcheck source-path=SCRIPTDIR

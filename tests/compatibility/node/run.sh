@@ -3,7 +3,7 @@
 #
 #   tests/compatibility/node/run.sh
 #
-# Needs Node.js 20 or newer, whose npm fetches etcd3, and openssl. scripts/cluster.sh lists the environment variables. With
+# Needs Node.js 26 or newer, whose npm fetches etcd3, and openssl. scripts/cluster.sh lists the environment variables. With
 # ENDPOINTS, the tests run once against existing servers, such as etcd.
 set -euo pipefail
 # shellcheck source-path=SCRIPTDIR

@@ -4,7 +4,7 @@
 #
 #   tests/compatibility/porcupine/run.sh [HISTORY]    by default tests/scenarios/target/chaos-history.jsonl
 #
-# Needs Go 1.23 or newer, which fetches porcupine. If the history does not pass, porcupine's visualization is written to
+# Needs Go 1.27 or newer, which fetches porcupine. If the history does not pass, porcupine's visualization is written to
 # HISTORY.html.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)

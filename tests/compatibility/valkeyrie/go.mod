@@ -1,6 +1,6 @@
 module balsa/compatibility/valkeyrie
 
-go 1.23.0
+go 1.27.0
 
 require (
 	github.com/kvtools/etcdv3 v1.0.3

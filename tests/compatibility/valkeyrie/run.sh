@@ -4,7 +4,7 @@
 #
 #   tests/compatibility/valkeyrie/run.sh
 #
-# Needs Go 1.23 or newer, which fetches the libraries. scripts/cluster.sh lists the environment variables. With
+# Needs Go 1.27 or newer, which fetches the libraries. scripts/cluster.sh lists the environment variables. With
 # ENDPOINTS, the tests run once against existing servers, such as etcd.
 set -euo pipefail
 # shellcheck source-path=SCRIPTDIR
