@@ -100,7 +100,7 @@ public final class Supervisor {
     private final CompletableFuture<Exception> end = new CompletableFuture<>();
     private final Queue<JoinResponse> callers = new ConcurrentLinkedQueue<>();
 
-    /// Null between two attempts, and after [#close].
+    /// Null between two attempts.
     private volatile @Nullable Attempt attempt;
 
     /// What a member runs on. Only the supervisor's steps call it, and they may block.
@@ -548,7 +548,7 @@ public final class Supervisor {
         private void tick(Started running) {
             if (equals(attempt)) {
                 running.log.record();
-                running.recordPeerUrls();
+                step(this, running::recordPeerUrls);
                 step(this, this::recordVersion);
                 if (running.mayGiveUpQuarantined()) {
                     step(this, requireNonNull(opened)::deleteQuarantined);

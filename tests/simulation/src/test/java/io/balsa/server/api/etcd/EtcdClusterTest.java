@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -113,6 +114,23 @@ class EtcdClusterTest {
         assertThat(leader.state().membership().addresses()).containsValue("10.0.0.9:1");
         var updated = cluster(leader).memberUpdate(update(4, "http://10.0.0.9:1"));
         assertThat(updated.getMembers(3).getPeerURLsList()).containsExactly("http://10.0.0.9:1");
+    }
+
+    /// A real member releases its directory while the supervisor's timer still runs.
+    @Test
+    void recordsNoPeerUrlsOnceItShutsDown() throws IOException {
+        var servers = members.three();
+        var leader = members.leader(servers);
+        members.advance(Duration.ofSeconds(1));
+        cluster(leader).memberAdd(MemberAddRequest.newBuilder().addPeerURLs("http://d:1").build());
+        leader.recoveryDisk().delete("peer-urls");
+
+        members.separate(leader);
+        leader.stop(true);
+        members.advance(Duration.ofMillis(150));
+
+        assertThat(leader.isStopping()).isTrue();
+        assertThat(leader.recoveryDisk().list()).doesNotContain("peer-urls");
     }
 
     /// Anyone could listen at a former address, and would be admitted without a certificate.
