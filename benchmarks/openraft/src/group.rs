@@ -17,8 +17,7 @@ use openraft::base::{BoxFuture, BoxStream};
 use openraft::errors::{RPCError, ReplicationClosed, StreamingError, Unreachable};
 use openraft::network::{RPCOption, RaftNetworkFactory, RaftNetworkV2};
 use openraft::raft::{
-    AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, StreamAppendResult, VoteRequest,
-    VoteResponse,
+    AppendEntriesRequest, AppendResult, SnapshotResponse, VoteRequest, VoteResponse,
 };
 use openraft::storage::{EntryResponder, IOFlushed, LogState, RaftLogStorage, RaftStateMachine};
 use openraft::{Config, EntryPayload, OptionalSend, RaftLogReader, RaftSnapshotBuilder, impls};
@@ -49,7 +48,9 @@ impl openraft::RaftTypeConfig for Types {
     type Term = u64;
     type LeaderId = impls::leader_id_adv::LeaderId<u64, u64>;
     type Vote = impls::Vote<Self::LeaderId>;
-    type Payload = EntryPayload<Empty, u64, ()>;
+    type Membership = impls::Membership<u64, ()>;
+    type MembershipEdit = impls::ChangeMembers<u64, ()>;
+    type Payload = EntryPayload<Empty, Self::Membership>;
     type Entry = DefaultEntryOf<Self>;
     type Responder<T: Send + 'static> = impls::OneshotResponder<Self, T>;
     type Batch<T: Send + 'static> = impls::InlineBatch<T>;
@@ -287,7 +288,7 @@ impl RaftNetworkV2<Types> for Calls {
         &mut self,
         request: AppendEntriesRequest<Types>,
         _: RPCOption,
-    ) -> Result<AppendEntriesResponse<Types>, RPCError<Types>> {
+    ) -> Result<AppendResult<Types>, RPCError<Types>> {
         Ok(self
             .target()?
             .append_entries(request)
@@ -301,7 +302,7 @@ impl RaftNetworkV2<Types> for Calls {
         _: RPCOption,
     ) -> BoxFuture<
         's,
-        Result<BoxStream<'s, Result<StreamAppendResult<Types>, RPCError<Types>>>, RPCError<Types>>,
+        Result<BoxStream<'s, Result<AppendResult<Types>, RPCError<Types>>>, RPCError<Types>>,
     >
     where
         S: Stream<Item = AppendEntriesRequest<Types>> + OptionalSend + Unpin + 'static,
