@@ -454,30 +454,37 @@ public final class FileDisk implements Disk {
                 return;
             }
             if (filling == null) {
-                filling = new Filling(path, bytes);
-                Thread.ofPlatform().daemon().name("spare-file").start(filling);
+                filling = new Filling(bytes);
+                filling.start(path);
             }
             filling.wanted = (long) (bytes * share);
         }
 
-        private static final class Filling implements Runnable {
-            private final Path path;
+        /// An error here will occur again when the file is needed, and is reported then.
+        private static final class Filling {
             private final long bytes;
             private final CompletableFuture<Boolean> isWhole = new CompletableFuture<>();
 
             /// How many bytes should be filled now.
             private volatile long wanted;
 
-            Filling(Path path, long bytes) {
-                this.path = path;
+            Filling(long bytes) {
                 this.bytes = bytes;
             }
 
-            /// An error here will occur again when the file is needed, and is reported then.
-            @Override
-            public void run() {
+            /// The thread uses no file name, because the directory may have a new user by then.
+            void start(Path path) {
                 try {
-                    fillWithZeros(path, bytes, this::rest);
+                    var channel = create(path, bytes);
+                    Thread.ofPlatform().daemon().name("spare-file").start(() -> fill(channel));
+                } catch (IOException e) {
+                    isWhole.complete(false);
+                }
+            }
+
+            private void fill(FileChannel channel) {
+                try {
+                    fillWithZeros(channel, bytes, this::rest);
                     isWhole.complete(true);
                 } catch (IOException | RuntimeException | OutOfMemoryError e) {
                     isWhole.complete(false);
@@ -493,13 +500,13 @@ public final class FileDisk implements Disk {
 
         /// Fills a new file at once.
         static void fillWithZeros(Path path, long bytes) throws IOException {
-            fillWithZeros(path, bytes, unused -> {});
+            fillWithZeros(create(path, bytes), bytes, unused -> {});
         }
 
-        /// Fills a new file chunk by chunk. One large write would delay all others.
-        private static void fillWithZeros(Path path, long bytes, LongConsumer onChunk)
+        /// Fills a new file chunk by chunk, and closes it. One large write would delay all others.
+        private static void fillWithZeros(FileChannel channel, long bytes, LongConsumer onChunk)
                 throws IOException {
-            try (var channel = create(path, bytes)) {
+            try (channel) {
                 var zeros = DiskFile.pages(CHUNK_BYTES);
                 for (var filled = 0L; filled < bytes; filled += zeros.limit()) {
                     onChunk.accept(filled);

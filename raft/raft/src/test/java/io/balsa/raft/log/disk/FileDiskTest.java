@@ -96,6 +96,21 @@ class FileDiskTest {
         assertThat(disk.list()).containsExactly("first", "other", "second");
     }
 
+    /// Its thread outlives a stop. If that opened the file, it could empty the next user's.
+    @Test
+    void createsAPreallocatedFileBeforeItsThreadStarts() throws IOException {
+        for (var attempt = 0; attempt < 10; attempt++) {
+            var directory = temporary.resolve("disk-" + attempt);
+            var spare = directory.resolve("spare.part");
+            var another = FileDisk.open(directory);
+
+            another.prepare(1 << 20, 1);
+
+            assertThat(Files.exists(spare)).isTrue();
+            another.create("segment", 1 << 20).close();
+        }
+    }
+
     @Test
     void readsBackWhatWasWrittenAlsoAfterOpeningAgain() throws IOException {
         try (var file = disk.create("file", 100)) {
