@@ -12,12 +12,28 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// The file in a data directory that health checks write to.
-public record ProbeFile(Path directory) implements DiskProbe.Target {
+/// The file in a data directory that health checks write to. Thread-safe.
+public final class ProbeFile implements DiskProbe.Target, AutoCloseable {
+    private final Path file;
+    private boolean isClosed;
+
+    public ProbeFile(Path directory) {
+        this.file = directory.resolve("PROBE");
+    }
+
+    /// Waits for a write in progress, and ignores later ones.
     @Override
-    public void write() throws IOException {
+    public synchronized void close() {
+        isClosed = true;
+    }
+
+    @Override
+    public synchronized void write() throws IOException {
+        if (isClosed) {
+            return;
+        }
         try {
-            Files.write(directory.resolve("PROBE"), new byte[] {1}, CREATE, WRITE, DSYNC);
+            Files.write(file, new byte[] {1}, CREATE, WRITE, DSYNC);
         } catch (IOException failure) {
             throw FileDisk.isFull(failure)
                     ? new DiskFullException("no space for " + this)
@@ -27,6 +43,6 @@ public record ProbeFile(Path directory) implements DiskProbe.Target {
 
     @Override
     public String toString() {
-        return directory.resolve("PROBE").toString();
+        return file.toString();
     }
 }

@@ -175,7 +175,7 @@ public final class StartupSequence {
         return new MemberEnvironment(
                 cluster,
                 parts.add(new ProcessRuntime()),
-                new ProbeFile(config.node().dataDirectory()),
+                parts.add(new ProbeFile(config.node().dataDirectory())),
                 backupDestination(),
                 adminToken(),
                 Tuning.forHeap(Runtime.getRuntime().maxMemory()),
