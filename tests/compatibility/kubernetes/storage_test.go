@@ -12,6 +12,7 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/client/v3/kubernetes"
+	"go.etcd.io/etcd/server/v3/embed"
 	"k8s.io/apimachinery/pkg/api/apitesting"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -57,9 +58,7 @@ func endpoints(t *testing.T) []string {
 	if given := os.Getenv("ENDPOINTS"); given != "" {
 		return strings.Split(given, ",")
 	}
-	config := testserver.NewTestConfig(t)
-	config.WatchProgressNotifyInterval = time.Second
-	return testserver.RunEtcd(t, config).Endpoints()
+	return testserver.RunEtcd(t, func(config *embed.Config) { config.WatchProgressNotifyInterval = time.Second }).Endpoints()
 }
 
 func connect(t *testing.T, endpoints []string) *kubernetes.Client {
@@ -75,12 +74,17 @@ func connect(t *testing.T, endpoints []string) *kubernetes.Client {
 // apiStorage is where an API server keeps its objects: Kubernetes' store on etcd, or its watch cache in front of that store.
 type apiStorage struct {
 	storage.Interface
+	// The same, without the cache.
+	store       storage.Interface
 	cached      bool
 	prefix      string
 	transformer *transformer
 	// The store's requests to the servers.
 	requests *storagetesting.KVRecorder
 	lists    *storagetesting.KubernetesRecorder
+	watches  *storagetesting.WatchRecorder
+	// Finds the object of a deletion that a watch reports without its value.
+	nameOf storage.ReverseKeyFunc
 	// The tests' own client.
 	client *clientv3.Client
 }
@@ -98,23 +102,31 @@ func openStore(t *testing.T, prefix string) *apiStorage {
 	requests := storagetesting.NewKVRecorder(recorded.KV, lists)
 	recorded.Kubernetes = lists
 	recorded.KV = requests
+	watches := storagetesting.NewWatchRecorder(recorded.Watcher)
+	recorded.Watcher = watches
 
 	compactor := etcd3.NewCompactor(client, 0, clock.RealClock{}, nil)
 	t.Cleanup(compactor.Stop)
 	leases := etcd3.NewDefaultLeaseManagerConfig()
 	// Otherwise objects outlive their TTL by a minute.
 	leases.ReuseDurationSeconds = 1
-	transformer := newTransformer()
-	store, err := etcd3.New(recorded, compactor, codec, newPod, newPodList, prefix, resources, pods, transformer, leases,
-		etcd3.NewDefaultDecoder(codec, versioner), versioner)
+	s := &apiStorage{
+		prefix: prefix, transformer: newTransformer(), requests: requests, lists: lists, watches: watches, client: client,
+		nameOf: storagetesting.PodReverseKeyFunc(resources, true),
+	}
+	nameOf := func(key string) (string, string, error) { return s.nameOf(key) }
+	store, err := etcd3.New(recorded, compactor, codec, newPod, newPodList, nameOf, prefix, resources, pods, s.transformer,
+		leases, etcd3.NewDefaultDecoder(codec, versioner), versioner)
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(store.Close)
-	return &apiStorage{
-		Interface: store, prefix: prefix, transformer: transformer, requests: requests, lists: lists, client: client,
-	}
+	s.Interface, s.store = store, store
+	return s
 }
+
+// UnderlyingStorage is how suites bypass the cache.
+func (s *apiStorage) UnderlyingStorage() storage.Interface { return s.store }
 
 // transformer is where an API server would encrypt what it stores. The suites replace it while the store is open.
 type transformer struct {

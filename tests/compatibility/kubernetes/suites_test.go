@@ -2,6 +2,7 @@ package kubernetes
 
 import (
 	"context"
+	"errors"
 	"testing"
 
 	"k8s.io/apiserver/pkg/features"
@@ -9,6 +10,7 @@ import (
 	"k8s.io/apiserver/pkg/storage/etcd3"
 	"k8s.io/apiserver/pkg/storage/feature"
 	suites "k8s.io/apiserver/pkg/storage/testing"
+	"k8s.io/apiserver/pkg/storage/testing/correctness"
 	utilfeature "k8s.io/apiserver/pkg/util/feature"
 	"k8s.io/component-base/featuregate"
 	featuregatetesting "k8s.io/component-base/featuregate/testing"
@@ -33,7 +35,15 @@ var forAll = []suite{
 	}},
 	of("CreateWithTTL", suites.RunTestCreateWithTTL),
 	of("CreateWithKeyExist", suites.RunTestCreateWithKeyExist),
-	of("Get", suites.RunTestGet),
+	{"Get", func(ctx context.Context, t *testing.T, s *apiStorage) {
+		suites.RunTestGet(ctx, t, s, s.write)
+	}},
+	{"DeleteOnce", func(ctx context.Context, t *testing.T, s *apiStorage) {
+		suites.RunTestDeleteOnce(ctx, t, s, s.prefix, codec)
+	}},
+	{"UpdateOnce", func(ctx context.Context, t *testing.T, s *apiStorage) {
+		suites.RunTestUpdateOnce(ctx, t, s, s.prefix, codec)
+	}},
 	of("UnconditionalDelete", suites.RunTestUnconditionalDelete),
 	of("ConditionalDelete", suites.RunTestConditionalDelete),
 	of("DeleteWithSuggestion", suites.RunTestDeleteWithSuggestion),
@@ -87,7 +97,9 @@ var forAll = []suite{
 	of("WatchFromNonZero", suites.RunTestWatchFromNonZero),
 	of("DelayedWatchDelivery", suites.RunTestDelayedWatchDelivery),
 	of("WatcherTimeout", suites.RunTestWatcherTimeout),
-	of("WatchDeleteEventObjectHaveLatestRV", suites.RunTestWatchDeleteEventObjectHaveLatestRV),
+	{"WatchDeleteEventObjectHaveLatestRV", func(ctx context.Context, t *testing.T, s *apiStorage) {
+		suites.RunTestWatchDeleteEventObjectHaveLatestRV(ctx, t, s, true, false, nil)
+	}},
 	of("WatchInitializationSignal", suites.RunTestWatchInitializationSignal),
 	{"WatchDispatchBookmarkEvents", func(ctx context.Context, t *testing.T, s *apiStorage) {
 		suites.RunTestWatchDispatchBookmarkEvents(ctx, t, s, s.cached)
@@ -130,6 +142,26 @@ var forStore = []suite{
 	}},
 	of("WatchSemanticInitialEventsExtended", suites.RunWatchSemanticInitialEventsExtended),
 	of("WatchListMatchSingle", suites.RunWatchListMatchSingle),
+	{"WatchWithoutPrevKV", func(ctx context.Context, t *testing.T, s *apiStorage) {
+		suites.RunTestWatchDeleteEventObjectHaveLatestRV(ctx, t, s, true, true, s.watches)
+	}},
+	{"WatchWithoutPrevKVReverseError", func(ctx context.Context, t *testing.T, s *apiStorage) {
+		failure := errors.New("no name")
+		s.nameOf = func(string) (string, string, error) { return "", "", failure }
+		suites.RunTestWatchWithoutPrevKVReverseError(ctx, t, s, failure)
+	}},
+	{"WatchMultiKeyTransaction", func(ctx context.Context, t *testing.T, s *apiStorage) {
+		suites.RunTestWatchMultiKeyTransaction(ctx, t, s, s.client)
+	}},
+	{"WatchResync", func(ctx context.Context, t *testing.T, s *apiStorage) {
+		suites.RunTestWatchResync(ctx, t, s, false, false, s.compact, nil, nil)
+	}},
+	{"OptimisticConcurrency", func(ctx context.Context, t *testing.T, s *apiStorage) {
+		suites.RunTestOptimisticConcurrency(ctx, t, s, false, s.lists)
+	}},
+	{"Correctness", func(ctx context.Context, t *testing.T, s *apiStorage) {
+		correctness.RunTestCorrectness(ctx, t, s, s.prefix, podKey, s.compact)
+	}},
 }
 
 // These expect that the cache has read what they created. The first one watches from revision 1.
