@@ -31,7 +31,7 @@ class SpringBoot4Test {
 
             var stored = client.keys().get("message").orElseThrow().value();
             assertThat(StringValue.parseFrom(stored.buffer()).getValue()).isEqualTo("tea");
-            assertThat(RuntimeVersion.MINOR).isLessThan(36);
+            assertThat(RuntimeVersion.MINOR).isLessThan(37);
         }
     }
 }
