@@ -21,6 +21,13 @@ func podKeyWithoutNamespace(pod runtime.Object) (string, error) {
 	return storage.NoNamespaceKeyFunc(resources, pod)
 }
 
+func podKeyOfEitherScope(pod runtime.Object) (string, error) {
+	if pod.(*example.Pod).Namespace == "" {
+		return podKeyWithoutNamespace(pod)
+	}
+	return podKey(pod)
+}
+
 func podFields(object runtime.Object) (labels.Set, fields.Set, error) {
 	pod := object.(*example.Pod)
 	return pod.Labels, fields.Set{

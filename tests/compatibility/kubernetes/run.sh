@@ -27,4 +27,5 @@ begin
 build_go_tests
 run_suites TestStore "Kubernetes' store"
 run_suites TestStoreWithPages "Kubernetes' store, which reads lists in pages"
+run_suites TestCorrectness "Kubernetes' store, compared with its model"
 run_suites TestWatchCache "Kubernetes' watch cache"

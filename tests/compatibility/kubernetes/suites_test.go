@@ -90,7 +90,6 @@ var forAll = []suite{
 	{"Stats", func(ctx context.Context, t *testing.T, s *apiStorage) {
 		suites.RunTestStats(ctx, t, s, codec, s.transformer, s.cached)
 	}},
-	of("KeySchema", suites.RunTestKeySchema),
 	of("Watch", suites.RunTestWatch),
 	of("NamespaceScopedWatch", suites.RunTestNamespaceScopedWatch),
 	of("DeleteTriggerWatch", suites.RunTestDeleteTriggerWatch),
@@ -127,6 +126,7 @@ var forStore = []suite{
 		suites.RunTestListInconsistentContinuation(ctx, t, s, s.compact)
 	}},
 	of("ListResourceVersionMatch", suites.RunTestListResourceVersionMatch),
+	of("KeySchema", suites.RunTestKeySchema),
 	of("ClusterScopedWatch", suites.RunTestClusterScopedWatch),
 	{"WatchFromZero", func(ctx context.Context, t *testing.T, s *apiStorage) {
 		suites.RunTestWatchFromZero(ctx, t, s, s.compact)
@@ -158,9 +158,6 @@ var forStore = []suite{
 	}},
 	{"OptimisticConcurrency", func(ctx context.Context, t *testing.T, s *apiStorage) {
 		suites.RunTestOptimisticConcurrency(ctx, t, s, false, s.lists)
-	}},
-	{"Correctness", func(ctx context.Context, t *testing.T, s *apiStorage) {
-		correctness.RunTestCorrectness(ctx, t, s, s.prefix, podKey, s.compact)
 	}},
 }
 
@@ -209,10 +206,19 @@ func TestStoreWithPages(t *testing.T) {
 	runAll(t, forAll, open)
 }
 
+// TestCorrectness compares each response with a model that begins at revision 1, so it needs new servers.
+func TestCorrectness(t *testing.T) {
+	s := openStore(t, "")
+	correctness.RunTestCorrectness(context.Background(), t, s, s.prefix, podKey, s.compact)
+}
+
 func TestWatchCache(t *testing.T) {
 	open := func(t *testing.T) *apiStorage { return openCache(t, podKey) }
 	runAll(t, forCache, open)
 	runAll(t, forAll, open)
+	t.Run("KeySchema", func(t *testing.T) {
+		suites.RunTestKeySchema(context.Background(), t, openCache(t, podKeyOfEitherScope))
+	})
 	t.Run("ClusterScopedWatch", func(t *testing.T) {
 		suites.RunTestClusterScopedWatch(context.Background(), t, openCache(t, podKeyWithoutNamespace))
 	})
