@@ -36,4 +36,5 @@ begin
 fetch_client
 start_three_with_auth
 step 'Run the tests'
-run_tests "$(client 1),$(client 2),$(client 3)" 'TLS and authentication'
+# The client sends the host as the TLS server name, which Node.js does not allow to be an IP address.
+run_tests "localhost:${client_ports[1]},localhost:${client_ports[2]},localhost:${client_ports[3]}" 'TLS and authentication'
