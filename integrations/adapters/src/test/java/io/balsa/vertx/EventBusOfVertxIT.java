@@ -4,6 +4,7 @@ import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.eventbus.ClusteredEventBusTest;
 
+import org.junit.Assert;
 import org.junit.ClassRule;
 import org.junit.Test;
 
@@ -32,7 +33,7 @@ public class EventBusOfVertxIT extends ClusteredEventBusTest {
                 .await();
 
         var longTimeout = new DeliveryOptions().setSendTimeout(60_000);
-        assertEquals(
+        Assert.assertEquals(
                 "pong",
                 vertices[0].eventBus().request(ADDRESS1, "ping", longTimeout).await().body());
     }
