@@ -66,7 +66,6 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
 
     /// Writes a key that expires after `time` if the condition holds, and otherwise revokes the
     /// lease. Returns the revision of the write.
-    @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for it.
     private Optional<Long> write(Bytes key, Condition condition, LeaseStatus lease, Duration time) {
         var put = Operation.put(key, Bytes.of(Utils.getHostname()), lease.id());
         var result = client.keys().commit(Transaction.when(condition).then(put));
@@ -75,10 +74,15 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
             return Optional.empty();
         }
         if (lease.ttl().compareTo(time) > 0) { // The cluster may grant more than a short TTL.
-            CompletableFuture.delayedExecutor(time.toNanos(), NANOSECONDS, Runnable::run)
-                    .execute(() -> client.asyncLeases().revoke(lease.id()));
+            revokeAfter(time, lease.id());
         }
         return Optional.of(result.origin().revision());
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for it.
+    private void revokeAfter(Duration time, long lease) {
+        CompletableFuture.delayedExecutor(time.toNanos(), NANOSECONDS, Runnable::run)
+                .execute(() -> client.asyncLeases().revoke(lease));
     }
 
     /// If this fails, the lease has already expired, or is left to expire.
@@ -122,7 +126,7 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
             var left = Duration.between(ClockProvider.now(), lockConfiguration.getUnlockTime());
             var wasHeld =
                     left.toMillis() > 0
-                            ? write(key, isHeld(), client.leases().grant(left), left).isPresent()
+                            ? keepFor(left)
                             : client.keys()
                                     .commit(
                                             Transaction.when(isHeld())
@@ -136,6 +140,13 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
                                 + " process may have run the task at the same time",
                         key.text());
             }
+        }
+
+        /// Does not rely on expiry alone, which is late by a poll, and by more after an election.
+        private boolean keepFor(Duration time) {
+            var rest = client.leases().grant(time);
+            revokeAfter(time, rest.id());
+            return write(key, isHeld(), rest, time).isPresent();
         }
 
         @Override
