@@ -16,9 +16,11 @@ run_suites() {
   # Some suites wait for progress notifications.
   start_three --set limits.watch_progress_interval_ms=1000
   step "Run the suites with $2"
-  # Kubernetes itself skips these two cases with a watch cache.
-  run_go_tests "$(client 1),$(client 2),$(client 3)" "$2" -test.run "^$1\$" \
-    -test.skip '^TestWatchCache$/^List$/^test_List_with_limit_at_resource_version_0(_match=NotOlderThan)?$'
+  # Kubernetes itself skips two cases with a watch cache, and three without one.
+  local with='^TestWatchCache$/^List$/^test_List_with_limit_at_resource_version_0(_match=NotOlderThan)?$'
+  local without='^TestStore/^WatchResync$/^compact=0$/^(allowWatchBookmarks=(true|false)|indexed_field_selector,_allowWatchBookmarks=true)'
+  without+=',_sendInitialEvents=true,_RV=beforeResync$'
+  run_go_tests "$(client 1),$(client 2),$(client 3)" "$2" -test.run "^$1\$" -test.skip "$with|$without"
   stop_all
   rm -rf "$work_dir"/member-[123]
 }
