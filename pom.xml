@@ -139,6 +139,7 @@
     <jagged.version>1.0.0</jagged.version>
     <java-jwt.version>4.6.2</java-jwt.version>
     <jetcd.version>0.8.7</jetcd.version>
+    <jose4j.version>0.9.7</jose4j.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <lincheck.version>3.7</lincheck.version>
@@ -385,6 +386,11 @@
         <groupId>com.auth0</groupId>
         <artifactId>java-jwt</artifactId>
         <version>${java-jwt.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bitbucket.b_c</groupId>
+        <artifactId>jose4j</artifactId>
+        <version>${jose4j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
@@ -665,10 +671,6 @@
             </transformers>
             <relocations>
               <relocation>
-                <pattern>com.auth0.</pattern>
-                <shadedPattern>io.balsa.shaded.com.auth0.</shadedPattern>
-              </relocation>
-              <relocation>
                 <pattern>com.exceptionfactory.</pattern>
                 <shadedPattern>io.balsa.shaded.com.exceptionfactory.</shadedPattern>
               </relocation>
@@ -728,6 +730,10 @@
               <relocation>
                 <pattern>org.bouncycastle.</pattern>
                 <shadedPattern>io.balsa.shaded.org.bouncycastle.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>org.jose4j.</pattern>
+                <shadedPattern>io.balsa.shaded.org.jose4j.</shadedPattern>
               </relocation>
               <!-- Netty derives the name of its native library from its own package. -->
               <relocation>

@@ -97,11 +97,10 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                                     "javax.crypto..",
                                     "javax.naming..",
                                     "javax.net.ssl",
-                                    "com.auth0.jwt..",
-                                    "com.fasterxml.jackson.core",
                                     "com.google.common.cache",
                                     "com.google.protobuf",
-                                    "org.bouncycastle.crypto..")),
+                                    "org.bouncycastle.crypto..",
+                                    "org.jose4j..")),
                     module(
                             "server/s3",
                             "io.balsa.s3..",

@@ -1,15 +1,9 @@
 package io.balsa.server.service.auth;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
-import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import com.auth0.jwt.JWT;
-import com.auth0.jwt.interfaces.DecodedJWT;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 
@@ -25,14 +19,12 @@ import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
 import java.net.SocketAddress;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Base64;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
@@ -44,6 +36,8 @@ import java.util.function.LongSupplier;
 /// once, and a [ForgeryBudget] limits how many invalid ones are, unless the method is symmetric.
 final class JwtTokens implements UserTokens {
     private static final String NAME = "username";
+    private static final String NOT_BEFORE = "nbf";
+    private static final String EXPIRY = "exp";
 
     /// The revision of the users and roles when the token was issued.
     private static final String REVISION = "revision";
@@ -53,14 +47,6 @@ final class JwtTokens implements UserTokens {
     private static final String PASSWORD_REVISION = "password_revision";
 
     private static final int LENGTH_MAX = 8 << 10;
-
-    /// Rejects long field names, and keeps none.
-    private static final JsonFactory SHORT_NAMES =
-            JsonFactory.builder()
-                    .streamReadConstraints(
-                            StreamReadConstraints.builder().maxNameLength(200).build())
-                    .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-                    .build();
 
     private final Cache<String, Claims> verified =
             CacheBuilder.newBuilder()
@@ -73,26 +59,31 @@ final class JwtTokens implements UserTokens {
     private final ForgeryBudget forgeries;
 
     /// @param passwordRevision null if the token comes from another issuer
+    /// @param notBefore in epoch seconds, like `expiry`
     private record Claims(
             String name,
             long revision,
             @Nullable Long passwordRevision,
-            Instant notBefore,
-            Instant expiry) {
+            long notBefore,
+            long expiry) {
 
-        /// @throws RuntimeException if a claim is missing or has the wrong type
-        static Claims of(DecodedJWT token) {
-            return new Claims(
-                    requireNonNull(token.getClaim(NAME).asString()),
-                    token.getClaim(REVISION).asLong(),
-                    token.getClaim(PASSWORD_REVISION).asLong(),
-                    requireNonNullElse(token.getNotBeforeAsInstant(), Instant.MIN),
-                    requireNonNullElse(token.getExpiresAtAsInstant(), Instant.MAX));
+        /// Null if a claim is missing or has the wrong type.
+        static @Nullable Claims of(Map<String, Object> claims) {
+            return claims.get(NAME) instanceof String name
+                            && claims.get(REVISION) instanceof Number revision
+                            && claims.getOrDefault(NOT_BEFORE, 0) instanceof Number notBefore
+                            && claims.getOrDefault(EXPIRY, Long.MAX_VALUE) instanceof Number expiry
+                    ? new Claims(
+                            name,
+                            revision.longValue(),
+                            claims.get(PASSWORD_REVISION) instanceof Long known ? known : null,
+                            notBefore.longValue(),
+                            expiry.longValue())
+                    : null;
         }
 
         boolean isValidAt(long epochSecond) {
-            return notBefore.getEpochSecond() <= epochSecond
-                    && epochSecond < expiry.getEpochSecond();
+            return notBefore <= epochSecond && epochSecond < expiry;
         }
 
         boolean isCurrent(User user) {
@@ -116,14 +107,13 @@ final class JwtTokens implements UserTokens {
 
     @Override
     public String create(AuthState state, User user) {
-        var token =
-                JWT.create()
-                        .withClaim(NAME, user.name())
-                        .withClaim(REVISION, state.revision())
-                        .withClaim(PASSWORD_REVISION, user.passwordRevision())
-                        .withExpiresAt(clock.instant().plus(ttl))
-                        .sign(keys.algorithm());
-        verified.put(token, Claims.of(JWT.decode(token)));
+        var claims = new HashMap<String, Object>();
+        claims.put(NAME, user.name());
+        claims.put(REVISION, state.revision());
+        claims.put(PASSWORD_REVISION, user.passwordRevision());
+        claims.put(EXPIRY, clock.instant().plus(ttl).getEpochSecond());
+        var token = keys.sign(claims);
+        verified.put(token, requireNonNull(Claims.of(claims)));
         return token;
     }
 
@@ -147,62 +137,26 @@ final class JwtTokens implements UserTokens {
     /// The cheap checks come first, so that clients with expired tokens spend no budget.
     private @Nullable Claims verify(String token, long now, @Nullable SocketAddress client)
             throws RequestFailure {
-        try {
-            var content =
-                    token.length() <= LENGTH_MAX && hasShortNames(token) ? JWT.decode(token) : null;
-            if (content == null || !isCanonical(content)) {
-                return null;
-            }
-            var claims = Claims.of(content);
-            if (!claims.isValidAt(now) || !isSigned(content, Requester.network(client))) {
-                return null;
-            }
-            verified.put(token, claims);
-            return claims;
-        } catch (RuntimeException _) {
-            // The library throws more than the one exception that it declares.
+        var claims = token.length() <= LENGTH_MAX ? Claims.of(keys.claims(token)) : null;
+        if (claims == null
+                || !claims.isValidAt(now)
+                || !isSigned(token, Requester.network(client))) {
             return null;
         }
+        verified.put(token, claims);
+        return claims;
     }
 
-    /// The library keeps the last 12,000 field names that it has parsed, also of forged tokens.
-    private static boolean hasShortNames(String token) {
-        var parts = token.split("\\.", -1);
-        for (var part : List.of(parts[0], parts[1])) {
-            try (var json =
-                    SHORT_NAMES.createParser(
-                            new String(Base64.getUrlDecoder().decode(part), UTF_8))) {
-                json.nextToken();
-                json.skipChildren();
-            } catch (IOException _) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /// Other spellings of a valid signature would each miss the cache.
-    private boolean isCanonical(DecodedJWT token) {
-        var signature = Base64.getUrlDecoder().decode(token.getSignature());
-        var spelling = Base64.getUrlEncoder().withoutPadding().encodeToString(signature);
-        return spelling.equals(token.getSignature())
-                && keys.algorithm().getName().equals(token.getAlgorithm());
-    }
-
-    private boolean isSigned(DecodedJWT token, Object network) throws RequestFailure {
+    private boolean isSigned(String token, Object network) throws RequestFailure {
         var isCostly = !keys.isSymmetric();
-        if (isCostly && !forgeries.permits(network, token.getToken())) {
+        if (isCostly && !forgeries.permits(network, token)) {
             return false;
         }
-        try {
-            keys.algorithm().verify(token);
-            return true;
-        } catch (RuntimeException _) {
-            if (isCostly) {
-                forgeries.charge(network, token.getToken());
-            }
-            return false;
+        var isSigned = keys.hasSigned(token);
+        if (isCostly && !isSigned) {
+            forgeries.charge(network, token);
         }
+        return isSigned;
     }
 
     /// Use does not extend these tokens.

@@ -1,10 +1,5 @@
 package io.balsa.server.service.auth;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.auth0.jwt.JWT;
-import com.auth0.jwt.algorithms.Algorithm;
-
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.AuthState.TokenExpiry;
 import io.balsa.kv.store.auth.Principal;
@@ -16,12 +11,9 @@ import io.balsa.kv.store.model.Bytes;
 import org.jspecify.annotations.Nullable;
 
 import java.net.SocketAddress;
-import java.security.MessageDigest;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -39,6 +31,8 @@ import java.util.random.RandomGenerator;
 ///   member proposes one only when less than half of the TTL is left, so a token in constant use
 ///   costs two records in the log per TTL, and one that is used briefly costs none.
 final class SimpleTokens implements UserTokens {
+    private static final String ID = "jti";
+    private static final String EXPIRY = "exp";
     private static final String NAME = "username";
     private static final String REVISION = "revision";
 
@@ -109,12 +103,10 @@ final class SimpleTokens implements UserTokens {
     @Override
     public String create(AuthState state, User user) {
         var seconds = Math.ceilDiv(expiryAfterUse(clock.millis()), 1_000);
-        return JWT.create()
-                .withJWTId(Long.toString(random.nextLong()))
-                .withClaim(NAME, user.name())
-                .withClaim(REVISION, user.passwordRevision())
-                .withExpiresAt(Instant.ofEpochSecond(seconds))
-                .sign(algorithm(state));
+        var id = Long.toString(random.nextLong());
+        var revision = user.passwordRevision();
+        return keys(state)
+                .sign(Map.of(ID, id, NAME, user.name(), REVISION, revision, EXPIRY, seconds));
     }
 
     private long expiryAfterUse(long now) {
@@ -139,16 +131,18 @@ final class SimpleTokens implements UserTokens {
     }
 
     private @Nullable CachedToken verify(AuthState state, String token) {
-        if (state.tokenKey().isEmpty() || !isSigned(state, token)) {
+        if (state.tokenKey().isEmpty() || !keys(state).hasSigned(token)) {
             return null;
         }
-        var content = JWT.decode(token);
-        var name = content.getClaim(NAME).asString();
-        var user = new Principal.User(name, content.getClaim(REVISION).asLong());
-        var expiry =
-                new TokenExpiry(
-                        Long.parseLong(content.getId()),
-                        content.getExpiresAtAsInstant().toEpochMilli());
+        var claims = keys(state).claims(token);
+        if (!(claims.get(ID) instanceof String id
+                && claims.get(NAME) instanceof String name
+                && claims.get(REVISION) instanceof Long revision
+                && claims.get(EXPIRY) instanceof Long seconds)) {
+            return null;
+        }
+        var user = new Principal.User(name, revision);
+        var expiry = new TokenExpiry(Long.parseLong(id), seconds * 1_000);
         if (verified.size() >= TokenExtensions.TOKENS_MAX) {
             evict();
         }
@@ -175,17 +169,8 @@ final class SimpleTokens implements UserTokens {
         candidates.stream().limit(EVICTED_AT_ONCE).forEach(each -> verified.remove(each.token()));
     }
 
-    /// The library would parse a token's JSON before verifying its signature.
-    private static boolean isSigned(AuthState state, String token) {
-        var dot = token.lastIndexOf('.');
-        var signature = algorithm(state).sign(token.substring(0, Math.max(0, dot)).getBytes(UTF_8));
-        return MessageDigest.isEqual(
-                Base64.getUrlEncoder().withoutPadding().encode(signature),
-                token.substring(dot + 1).getBytes(UTF_8));
-    }
-
-    private static Algorithm algorithm(AuthState state) {
-        return Algorithm.HMAC256(state.tokenKey().toArray());
+    private static JwtKeys keys(AuthState state) {
+        return JwtKeys.of(JwtKeys.Method.HS256, state.tokenKey().toArray());
     }
 
     @Override

@@ -28,9 +28,12 @@ import java.nio.file.Path;
 import java.security.Key;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.interfaces.ECPrivateKey;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 class JwtTokensTest {
@@ -78,9 +81,40 @@ class JwtTokensTest {
         assertThat(root.isAccepted(servers.getLast(), forged)).isFalse();
     }
 
-    /// The JWT library keeps the names of all claims that it has parsed, forged or not.
+    /// Each would be verified, and take a place in the cache.
     @Test
-    void aTokenWithAHugeClaimNameIsRejectedBeforeItIsParsed() throws Exception {
+    void otherSpellingsOfASignatureAreInvalid() throws Exception {
+        var server = members.alone(symmetric());
+        root.enable(server);
+        var token = root.logIn(server);
+        var last = token.length() - 1;
+        var withUnusedBit = token.substring(0, last) + (char) (token.charAt(last) + 1);
+
+        for (var spelling : List.of(token + "=", token + ".", token + "!", withUnusedBit)) {
+            assertThat(root.isAccepted(server, spelling)).as(spelling).isFalse();
+        }
+    }
+
+    @Test
+    void aSignedTokenIsInvalidIfAnyClaimHasTheWrongType() throws Exception {
+        var server = members.alone(symmetric());
+        root.enable(server);
+        var keys = JwtKeys.of(JwtKeys.Method.HS256, SECRET.getBytes(UTF_8));
+        var valid = Map.of("username", "root", "revision", 4, "nbf", 0, "exp", 4.5e9);
+        assertThat(root.isAccepted(server, keys.sign(valid))).isTrue();
+
+        for (var name : valid.keySet()) {
+            for (var wrong : Arrays.asList(null, true, List.of(), Map.of(), "4")) {
+                var claims = new HashMap<String, Object>(valid);
+                claims.put(name, wrong);
+                assertThat(root.isAccepted(server, keys.sign(claims))).as("%s", claims).isFalse();
+            }
+        }
+    }
+
+    /// Some JSON parsers keep all names that they have seen, forged or not.
+    @Test
+    void nothingIsKeptOfAForgedToken() throws Exception {
         var server = members.alone(symmetric());
         root.enable(server);
         var name = "claim".repeat(1_000);
@@ -141,10 +175,9 @@ class JwtTokensTest {
         var publicKey = pem(keys.getPublic());
         var server = members.alone(settings(JwtKeys.Method.ES256, PUBLIC_KEY, publicKey));
         root.enable(server);
-        var genuine = JwtKeys.of(JwtKeys.Method.ES256, keys.getPublic(), keys.getPrivate());
         var confused = Algorithm.HMAC256(Files.readAllBytes(publicKey));
 
-        assertThat(root.isAccepted(server, issue(4, genuine.algorithm()))).isTrue();
+        assertThat(root.isAccepted(server, issue(4, signer(keys)))).isTrue();
         assertThat(root.isAccepted(server, issue(4, confused))).isFalse();
         assertThat(root.isAccepted(server, issue(4, Algorithm.none()))).isFalse();
         assertThat(root.isAccepted(server, "..")).isFalse();
@@ -199,8 +232,8 @@ class JwtTokensTest {
         }
     }
 
-    private static Algorithm signer(KeyPair keys) throws Exception {
-        return JwtKeys.of(JwtKeys.Method.ES256, keys.getPublic(), keys.getPrivate()).algorithm();
+    private static Algorithm signer(KeyPair keys) {
+        return Algorithm.ECDSA256((ECPrivateKey) keys.getPrivate());
     }
 
     @Test
