@@ -135,7 +135,7 @@
     <codemirror.version>5.65.21</codemirror.version>
     <htm.version>3.1.1</htm.version>
     <js-yaml.version>4.3.3</js-yaml.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jagged.version>1.0.0</jagged.version>
     <java-jwt.version>4.6.2</java-jwt.version>
     <jetcd.version>0.8.7</jetcd.version>
@@ -330,7 +330,7 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
+        <groupId>tools.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
         <type>pom</type>
@@ -734,6 +734,10 @@
               <relocation>
                 <pattern>org.jose4j.</pattern>
                 <shadedPattern>io.balsa.shaded.org.jose4j.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>tools.jackson.</pattern>
+                <shadedPattern>io.balsa.shaded.tools.jackson.</shadedPattern>
               </relocation>
               <!-- Netty derives the name of its native library from its own package. -->
               <relocation>

@@ -2,14 +2,14 @@ package io.balsa.examples.matching;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
 import io.balsa.examples.matching.http.Address;
 import io.balsa.examples.matching.machine.ExchangeState;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.contract.Polling;
 import io.balsa.raft.testkit.network.FreePorts;
+
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.net.InetAddress;

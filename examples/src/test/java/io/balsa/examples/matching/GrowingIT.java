@@ -43,10 +43,11 @@ class GrowingIT {
         assertThat(changed.at("/membership/configs").toString()).isEqualTo("[[1,2,3]]");
         cluster.awaitLeader();
 
-        assertThat(cluster.post(3, "/consistent_read", "'foo'").ok().textValue()).isEqualTo("bar");
+        assertThat(cluster.post(3, "/consistent_read", "'foo'").ok().stringValue())
+                .isEqualTo("bar");
         cluster.stop(1);
         var next = cluster.awaitLeader();
-        assertThat(cluster.postUntilOk(next, "/consistent_read", "'foo'").textValue())
+        assertThat(cluster.postUntilOk(next, "/consistent_read", "'foo'").stringValue())
                 .isEqualTo("bar");
     }
 
@@ -56,20 +57,20 @@ class GrowingIT {
 
         var unknownMember = cluster.post(1, "/change-membership", "[1,9]");
         assertThat(unknownMember.status()).isEqualTo(400);
-        assertThat(unknownMember.body().get("Err").textValue()).contains("member 9");
+        assertThat(unknownMember.body().get("Err").stringValue()).contains("member 9");
         assertThat(cluster.post(1, "/change-membership", "[]").status()).isEqualTo(400);
         assertThat(cluster.post(1, "/add-learner", "[2]").status()).isEqualTo(400);
         assertThat(cluster.post(1, "/add-learner", "[-2,'a:1']").status()).isEqualTo(400);
         var follower = cluster.post(2, "/add-learner", "[3,'127.0.0.1:1']");
         assertThat(follower.status()).isEqualTo(409);
-        assertThat(follower.body().get("Err").textValue())
+        assertThat(follower.body().get("Err").stringValue())
                 .contains("only the leader", "not applied");
     }
 
     private void addLearner(int id) throws Exception {
         var body = "{'node_id':%d,'addr':'%s'}".formatted(id, cluster.raftAddress(id));
         var added = cluster.post(1, "/add-learner", body).ok();
-        assertThat(added.at("/membership/nodes/" + id + "/addr").textValue())
+        assertThat(added.at("/membership/nodes/" + id + "/addr").stringValue())
                 .isEqualTo(cluster.raftAddress(id).toString());
     }
 }

@@ -2,8 +2,6 @@ package io.balsa.examples.matching;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.testkit.contract.Polling;
 
@@ -11,6 +9,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ class MatchingEngineIT {
     void acceptsCommandsOnEveryMember() {
         for (var id = 1; id <= 3; id++) {
             var written = cluster.postUntilOk(id, "/write", set("foo", "bar " + id));
-            assertThat(written.at("/data/value").textValue()).isEqualTo("bar " + id);
+            assertThat(written.at("/data/value").stringValue()).isEqualTo("bar " + id);
             assertThat(written.at("/log_id/index").longValue()).isPositive();
             assertThat(written.at("/log_id/leader_id/term").longValue()).isPositive();
             assertThat(written.get("membership").isNull()).isTrue();
@@ -55,11 +55,11 @@ class MatchingEngineIT {
         cluster.postUntilOk(1, "/write", set("foo", "bar"));
 
         for (var id = 1; id <= 3; id++) {
-            assertThat(cluster.post(id, "/consistent_read", "'foo'").ok().textValue())
+            assertThat(cluster.post(id, "/consistent_read", "'foo'").ok().stringValue())
                     .isEqualTo("bar");
-            assertThat(cluster.post(id, "/consistent_read", "'nothing'").ok().textValue())
+            assertThat(cluster.post(id, "/consistent_read", "'nothing'").ok().stringValue())
                     .isEmpty();
-            assertThat(cluster.post(id, "/read", "'foo'").ok().isTextual()).isTrue();
+            assertThat(cluster.post(id, "/read", "'foo'").ok().isString()).isTrue();
         }
     }
 
@@ -69,10 +69,10 @@ class MatchingEngineIT {
         var second = place(2, "Limit", "Sell", "10.2", "1");
         var taker = place(3, "Market", "Buy", "0", "1.5");
 
-        assertThat(first.at("/data/value").textValue()).isEqualTo("1");
+        assertThat(first.at("/data/value").stringValue()).isEqualTo("1");
         assertThat(first.at("/data/rests").booleanValue()).isTrue();
         assertThat(second.at("/data/fills")).isEmpty();
-        assertThat(taker.at("/data/value").textValue()).isEqualTo("3");
+        assertThat(taker.at("/data/value").stringValue()).isEqualTo("3");
         assertThat(taker.at("/data/fills"))
                 .hasToString(
                         """
@@ -86,7 +86,7 @@ class MatchingEngineIT {
                         [{"live":"Limit","side":"Sell","price":10.2,"volume":0.5,"id":2,\
                         "sequence":2,"sequance":2}]\
                         """);
-        assertThat(cluster.post(3, "/consistent_read", "'orderbook_sequance'").ok().textValue())
+        assertThat(cluster.post(3, "/consistent_read", "'orderbook_sequance'").ok().stringValue())
                 .isEqualTo("3");
     }
 
@@ -98,10 +98,10 @@ class MatchingEngineIT {
         var right = cluster.post(2, "/write", cancel("'sequance':1,'price':10.0")).ok();
         var again = cluster.post(3, "/write", cancel("'sequence':1")).ok();
 
-        assertThat(wrong.at("/data/value").textValue()).isEqualTo("OK");
+        assertThat(wrong.at("/data/value").stringValue()).isEqualTo("OK");
         assertThat(wrong.at("/data/order").isNull()).isTrue();
         assertThat(right.at("/data/order/id").longValue()).isEqualTo(7);
-        assertThat(again.at("/data/value").textValue()).isEqualTo("OK");
+        assertThat(again.at("/data/value").stringValue()).isEqualTo("OK");
         assertThat(book(1)).isEqualTo("[]");
     }
 
@@ -125,7 +125,7 @@ class MatchingEngineIT {
             var response = cluster.post(1, path, "{}");
 
             assertThat(response.status()).isEqualTo(404);
-            assertThat(response.body().get("Err").textValue())
+            assertThat(response.body().get("Err").stringValue())
                     .endsWith("over the peer port, " + cluster.raftAddress(1));
         }
     }
@@ -235,7 +235,7 @@ class MatchingEngineIT {
     }
 
     private String book(int id) throws Exception {
-        return cluster.post(id, "/consistent_read", "'orderbook_orders'").ok().textValue();
+        return cluster.post(id, "/consistent_read", "'orderbook_orders'").ok().stringValue();
     }
 
     private static String set(String key, String value) {

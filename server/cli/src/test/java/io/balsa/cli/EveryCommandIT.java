@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
@@ -24,6 +21,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -200,7 +200,7 @@ class EveryCommandIT {
                         "127.0.0.1:0");
         Server.start(ConfigReader.withoutFile(stopped)).close();
         var granted = CliRunner.run("lease", "grant", "1h", "-e", endpoint, "-o", "json");
-        var lease = OutputJson.parse(granted.out()).get("lease").asText();
+        var lease = OutputJson.parse(granted.out()).get("lease").asString();
         for (var sample : SAMPLES.replace("$L", lease).lines().toList()) {
             var outcome = CliRunner.run(arguments(sample, endpoint).toArray(String[]::new));
 
@@ -264,9 +264,6 @@ class EveryCommandIT {
         assertThatCode(() -> reader.<JsonNode>readValues(text).readAll(documents))
                 .as(sample + ": " + text)
                 .doesNotThrowAnyException();
-        assertThat(documents)
-                .as(sample + ": " + text)
-                .isNotEmpty()
-                .allMatch(JsonNode::isContainerNode);
+        assertThat(documents).as(sample + ": " + text).isNotEmpty().allMatch(JsonNode::isContainer);
     }
 }

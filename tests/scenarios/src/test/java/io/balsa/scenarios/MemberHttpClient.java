@@ -3,13 +3,12 @@ package io.balsa.scenarios;
 import static java.net.http.HttpClient.Version.HTTP_1_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -54,11 +53,7 @@ public final class MemberHttpClient {
 
         /// The body of a successful response; empty for any other.
         public Optional<JsonNode> json() {
-            try {
-                return isOk() ? Optional.of(JSON.readTree(body)) : Optional.empty();
-            } catch (IOException malformed) {
-                throw new UncheckedIOException(malformed);
-            }
+            return isOk() ? Optional.of(JSON.readTree(body)) : Optional.empty();
         }
     }
 
@@ -114,7 +109,7 @@ public final class MemberHttpClient {
 
     /// The role in `GET /status`; empty if the member does not respond.
     public Optional<String> role() throws InterruptedException {
-        return get("/status").json().map(status -> status.get("role").asText());
+        return get("/status").json().map(status -> status.get("role").asString());
     }
 
     /// Sends `POST /kv/{key}`, and returns whether it was acknowledged.
@@ -155,17 +150,17 @@ public final class MemberHttpClient {
 
     private static Optional<String> parseValue(Response response) {
         return response.json()
-                .map(json -> Base64.getDecoder().decode(json.get("value").asText()))
+                .map(json -> Base64.getDecoder().decode(json.get("value").asString()))
                 .map(value -> new String(value, UTF_8));
     }
 
     private static State parseState(JsonNode json) {
         var kv = new TreeMap<String, String>();
         for (var entry : json.get("kv").properties()) {
-            kv.put(entry.getKey(), entry.getValue().asText());
+            kv.put(entry.getKey(), entry.getValue().asString());
         }
         return new State(
-                json.get("role").asText(),
+                json.get("role").asString(),
                 json.path("current_leader").asLong(),
                 json.get("current_term").asLong(),
                 json.get("voters").toString(),

@@ -3,10 +3,6 @@ package io.balsa.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-
 import io.balsa.server.config.Settings;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpMethod;
@@ -15,6 +11,10 @@ import io.balsa.server.net.http.HttpRequest.HttpConnection;
 import io.balsa.server.net.http.HttpTarget;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.simulator.cluster.SimulatedServer;
+
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 import java.net.InetSocketAddress;
 import java.net.http.HttpHeaders;
@@ -94,7 +94,7 @@ public final class VirtualHttpClient {
         }
         try {
             return JSON.readTree(response.substring("200 ".length()));
-        } catch (JsonProcessingException malformed) {
+        } catch (JacksonException malformed) {
             throw new AssertionError(response, malformed);
         }
     }

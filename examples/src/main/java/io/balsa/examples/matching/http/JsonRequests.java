@@ -1,12 +1,5 @@
 package io.balsa.examples.matching.http;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-
 import io.balsa.examples.matching.book.NewOrder;
 import io.balsa.examples.matching.book.Price;
 import io.balsa.examples.matching.book.Side;
@@ -15,12 +8,18 @@ import io.balsa.examples.matching.machine.Command;
 
 import org.jspecify.annotations.Nullable;
 
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+
 /// Parses client requests.
 final class JsonRequests {
     private static final ObjectMapper JSON =
             JsonMapper.builder()
                     .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                     .build();
 
@@ -35,17 +34,17 @@ final class JsonRequests {
                 throw new BadRequest("the body is empty; JSON was expected");
             }
             return node;
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new BadRequest("the body is not valid JSON: " + e.getOriginalMessage());
         }
     }
 
     /// A key, as a JSON string.
     static String key(JsonNode body) throws BadRequest {
-        if (!body.isTextual()) {
+        if (!body.isString()) {
             throw new BadRequest("a key was expected, as a JSON string");
         }
-        return body.textValue();
+        return body.stringValue();
     }
 
     /// `{"Set":{"key":…,"value":…}}`, `{"Place":{"order":…}}` or `{"Cancel":{"order":…}}`.
@@ -136,10 +135,10 @@ final class JsonRequests {
 
     static String text(JsonNode object, String name) throws BadRequest {
         var value = required(object, name);
-        if (!value.isTextual()) {
+        if (!value.isString()) {
             throw new BadRequest(name + " must be a string");
         }
-        return value.textValue();
+        return value.stringValue();
     }
 
     static JsonNode required(JsonNode object, String name) throws BadRequest {

@@ -1,11 +1,5 @@
 package io.balsa.examples.matching.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.DecimalNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.balsa.examples.matching.book.Fill;
 import io.balsa.examples.matching.book.Order;
 import io.balsa.examples.matching.book.OrderResult;
@@ -16,6 +10,12 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 
 import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.DecimalNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -1,10 +1,10 @@
 package io.balsa.examples.matching.http;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.Role;
+
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

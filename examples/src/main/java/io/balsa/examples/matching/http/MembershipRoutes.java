@@ -1,10 +1,10 @@
 package io.balsa.examples.matching.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipChange;
+
+import tools.jackson.databind.JsonNode;
 
 import java.time.Duration;
 import java.util.Map;
@@ -84,7 +84,7 @@ final class MembershipRoutes {
 
     private static Address address(JsonNode value, int distance) throws BadRequest {
         try {
-            var address = Address.parse(value.asText());
+            var address = Address.parse(value.asString(""));
             return new Address(address.host(), address.port() + distance);
         } catch (IllegalArgumentException e) {
             throw new BadRequest(String.valueOf(e.getMessage()));

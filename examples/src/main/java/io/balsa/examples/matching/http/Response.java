@@ -2,7 +2,7 @@ package io.balsa.examples.matching.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 /// An HTTP response.
 record Response(int status, String contentType, String body) {

@@ -3,10 +3,10 @@ package io.balsa.server.config;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.toml.TomlMapper;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
+import tools.jackson.dataformat.toml.TomlMapper;
 
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -58,7 +58,7 @@ record TomlFile(String name, Map<String, Object> literals, Map<String, Integer> 
                 throw new ConfigException(name, "invalid string: unpaired surrogate");
             }
             return new TomlFile(name, literals, lines(parser, text));
-        } catch (JsonProcessingException invalid) {
+        } catch (JacksonException invalid) {
             var line = invalid.getLocation() == null ? 0 : invalid.getLocation().getLineNr();
             throw new ConfigException(
                     line > 0 ? name + ":" + line : name,
@@ -86,7 +86,7 @@ record TomlFile(String name, Map<String, Object> literals, Map<String, Integer> 
                                         "%s[%d]".formatted(key, items.size() - 1), number);
                             }
                         });
-            } catch (JsonProcessingException _) {
+            } catch (JacksonException _) {
                 // The line ends within a value.
             }
         }
@@ -111,10 +111,10 @@ record TomlFile(String name, Map<String, Object> literals, Map<String, Integer> 
             case NUMBER ->
                     node.isIntegralNumber() && node.canConvertToLong()
                             ? (Object) node.longValue()
-                            : node.doubleValue();
+                            : node.numberValue().doubleValue();
             case ARRAY -> node.valueStream().map(TomlFile::literal).toList();
             case OBJECT -> flatten("", node, new LinkedHashMap<>());
-            default -> node.asText();
+            default -> node.asString();
         };
     }
 
@@ -128,12 +128,7 @@ record TomlFile(String name, Map<String, Object> literals, Map<String, Integer> 
                     table.entrySet().stream()
                             .map(field -> field.getKey() + " = " + format(field.getValue()))
                             .collect(joining(", ", "{", "}"));
-            default ->
-                    '"'
-                            + new String(
-                                    JsonStringEncoder.getInstance()
-                                            .quoteAsString(literal.toString()))
-                            + '"';
+            default -> StringNode.valueOf(literal.toString()).toString();
         };
     }
 

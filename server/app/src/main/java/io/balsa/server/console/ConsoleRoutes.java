@@ -3,11 +3,6 @@ package io.balsa.server.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.toml.TomlMapper;
-
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.net.http.BadRequest;
@@ -17,6 +12,11 @@ import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
 import io.balsa.server.service.codec.Sha256;
 import io.balsa.server.service.pipeline.Request;
+
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.dataformat.toml.TomlMapper;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -313,7 +313,7 @@ public final class ConsoleRoutes {
         private static void check(String text, ObjectNode body) {
             try {
                 var _ = new TomlMapper().readTree(text);
-            } catch (JsonProcessingException invalid) {
+            } catch (JacksonException invalid) {
                 body.put("problem", invalid.getOriginalMessage());
                 if (invalid.getLocation() != null) {
                     body.put("line", invalid.getLocation().getLineNr());

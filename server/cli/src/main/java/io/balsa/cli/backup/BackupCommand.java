@@ -1,7 +1,5 @@
 package io.balsa.cli.backup;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.balsa.cli.backup.RestoreCommand.TargetOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.OutputJson;
@@ -25,6 +23,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,5 @@
 package io.balsa.cli.backup;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.balsa.cli.backup.BackupSource.KeyFileOption;
 import io.balsa.cli.config.ConfigOptions;
 import io.balsa.cli.snapshot.SnapshotCommand.ChecksumOption;
@@ -27,6 +25,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.balsa.cli.bench;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import org.HdrHistogram.Histogram;
+
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Locale;
 import java.util.Map;

@@ -3,8 +3,6 @@ package io.balsa.cli.cluster;
 import static java.util.Comparator.comparingLong;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.client.Endpoint;
@@ -13,6 +11,8 @@ import io.balsa.client.admin.Member;
 import io.balsa.client.admin.MemberAddress;
 import io.balsa.client.admin.MemberStatus;
 import io.balsa.client.admin.MemberStatus.Role;
+
+import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Duration;
 import java.util.ArrayList;

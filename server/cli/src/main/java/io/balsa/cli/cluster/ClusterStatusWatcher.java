@@ -3,13 +3,13 @@ package io.balsa.cli.cluster;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.balsa.cli.cluster.ClusterStatus.Report;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.client.Endpoint;
 import io.balsa.client.admin.MemberStatus;
+
+import tools.jackson.databind.node.ObjectNode;
 
 import java.time.LocalTime;
 import java.time.ZoneId;

@@ -2,8 +2,6 @@ package io.balsa.cli.cluster;
 
 import static java.util.Comparator.comparing;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputJson;
@@ -11,6 +9,8 @@ import io.balsa.client.Endpoint;
 import io.balsa.client.admin.ClusterHealth;
 import io.balsa.client.admin.ClusterHealth.Status;
 import io.balsa.raft.transport.PrintableText;
+
+import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,5 @@
 package io.balsa.cli.cluster;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.Table;
@@ -10,6 +8,8 @@ import io.balsa.client.admin.Member;
 import io.balsa.client.admin.MemberStatus.DiskState;
 import io.balsa.client.admin.MemberStatus.Role;
 import io.balsa.client.admin.Membership;
+
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,5 @@
 package io.balsa.cli.cluster;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.balsa.cli.cluster.ClusterStatus.Report;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
@@ -16,6 +13,9 @@ import io.balsa.client.admin.MemberStatus.DiskState;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -1,7 +1,5 @@
 package io.balsa.cli.context;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.balsa.cli.member.ConnectionOptions.ConnectionFlags;
 import io.balsa.cli.member.ConnectionSettings;
 import io.balsa.cli.member.ConnectionSource.ConnectionSetting;
@@ -16,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.Optional;

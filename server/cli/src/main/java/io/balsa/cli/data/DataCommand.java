@@ -2,8 +2,6 @@ package io.balsa.cli.data;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-
 import io.balsa.cli.snapshot.SnapshotSummary;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
@@ -46,6 +44,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+
+import tools.jackson.databind.node.ArrayNode;
 
 import java.io.IOException;
 import java.io.OutputStream;

@@ -6,8 +6,6 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.balsa.cli.demo.DemoMember.MemberProcess;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
@@ -21,6 +19,8 @@ import io.balsa.client.admin.MemberStatus.Role;
 import io.balsa.raft.log.disk.FileDisk;
 
 import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,5 @@
 package io.balsa.cli.history;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.balsa.cli.keys.GetCommand.ConsistencyOption;
 import io.balsa.cli.keys.KeyValueFormatter;
 import io.balsa.cli.keys.KeyValueFormatter.Part;
@@ -25,6 +23,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Instant;
 import java.util.ArrayDeque;

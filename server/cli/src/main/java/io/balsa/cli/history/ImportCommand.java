@@ -2,9 +2,6 @@ package io.balsa.cli.history;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-
 import io.balsa.cli.history.BatchWriter.Write;
 import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
 import io.balsa.cli.member.ClientCommandOptions;
@@ -18,6 +15,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -78,11 +78,9 @@ public final class ImportCommand implements Runnable {
                     if (!text.isBlank()) {
                         writer.add(write(OutputJson.parse(text)));
                     }
-                } catch (JsonProcessingException | IllegalArgumentException invalid) {
+                } catch (JacksonException | IllegalArgumentException invalid) {
                     var why =
-                            invalid instanceof JsonProcessingException
-                                    ? "not JSON"
-                                    : invalid.getMessage();
+                            invalid instanceof JacksonException ? "not JSON" : invalid.getMessage();
                     throw CommandLineFailure.failed("%s, line %d: %s".formatted(file, number, why))
                             .note("Keys written before: %d.".formatted(writer.written()));
                 }

@@ -1,7 +1,5 @@
 package io.balsa.cli.history;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.balsa.cli.backup.BackupSource;
 import io.balsa.cli.backup.BackupSource.KeyFileOption;
 import io.balsa.cli.history.BatchWriter.Write;
@@ -24,6 +22,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,9 +2,6 @@ package io.balsa.cli.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.LeaseIdConverter;
 import io.balsa.cli.terminal.OutputJson;
@@ -15,6 +12,9 @@ import io.balsa.client.Bytes;
 import io.balsa.client.KeyValue;
 import io.balsa.client.KvResponse;
 import io.balsa.raft.transport.PrintableText;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Base64;
 
@@ -140,13 +140,13 @@ public final class KeyValueFormatter {
         public static Bytes read(JsonNode json, String name) {
             var text = json.path(name);
             var base64 = json.path(name + "_base64");
-            if (text.isTextual() == base64.isTextual()) {
+            if (text.isString() == base64.isString()) {
                 throw new IllegalArgumentException(
                         "expected one of the strings %s and %s_base64".formatted(name, name));
             }
-            return text.isTextual()
-                    ? Bytes.of(text.asText())
-                    : Bytes.copyOf(Base64.getDecoder().decode(base64.asText()));
+            return text.isString()
+                    ? Bytes.of(text.asString())
+                    : Bytes.copyOf(Base64.getDecoder().decode(base64.asString()));
         }
 
         /// For a table cell: on one line.

@@ -2,8 +2,6 @@ package io.balsa.cli.keys;
 
 import static io.balsa.cli.keys.KeyValueFormatter.PrintableBytes.text;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.balsa.cli.keys.KeyValueFormatter.Part;
 import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
 import io.balsa.cli.member.ClientCommandOptions;
@@ -20,6 +18,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.Optional;

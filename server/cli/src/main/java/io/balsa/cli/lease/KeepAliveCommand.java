@@ -1,7 +1,5 @@
 package io.balsa.cli.lease;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.balsa.cli.lease.LeaseCommand.Ttl;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
@@ -15,6 +13,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,5 @@
 package io.balsa.cli.member;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
 import io.balsa.cli.terminal.Arguments;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
@@ -13,6 +11,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+
+import tools.jackson.databind.JsonNode;
 
 import java.time.Duration;
 import java.util.List;

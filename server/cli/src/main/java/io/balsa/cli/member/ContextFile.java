@@ -2,16 +2,16 @@ package io.balsa.cli.member;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.toml.TomlMapper;
-
 import io.balsa.cli.member.ConnectionSource.ConnectionSetting;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.OutputJson;
 
 import org.jspecify.annotations.Nullable;
+
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.dataformat.toml.TomlMapper;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,7 +87,7 @@ public final class ContextFile {
 
     /// The context that `BALSA_CONTEXT` names, or else the default one.
     public Optional<String> current() {
-        var name = selected.isEmpty() ? content.path(DEFAULT).asText() : selected;
+        var name = selected.isEmpty() ? content.path(DEFAULT).asString("") : selected;
         return name.isEmpty() ? Optional.empty() : Optional.of(name);
     }
 
@@ -96,10 +96,10 @@ public final class ContextFile {
         var values = new EnumMap<ConnectionSetting, String>(ConnectionSetting.class);
         for (var entry : existing(name).properties()) {
             var setting = setting(name, entry.getKey());
-            if (!entry.getValue().isTextual()) {
+            if (!entry.getValue().isString()) {
                 throw invalid(name, setting.key() + " must be a string");
             }
-            var value = entry.getValue().asText();
+            var value = entry.getValue().asString();
             values.put(setting, setting.isPath() ? path.resolveSibling(value).toString() : value);
         }
         if (!values.containsKey(ConnectionSetting.ENDPOINTS)) {
@@ -156,7 +156,7 @@ public final class ContextFile {
     public void delete(String name) {
         var _ = existing(name);
         content.withObjectProperty(CONTEXTS).remove(name);
-        if (content.path(DEFAULT).asText().equals(name)) {
+        if (content.path(DEFAULT).asString("").equals(name)) {
             content.remove(DEFAULT);
         }
         save();

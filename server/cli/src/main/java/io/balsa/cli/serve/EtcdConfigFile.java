@@ -2,9 +2,6 @@ package io.balsa.cli.serve;
 
 import static java.util.Map.entry;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-
 import io.balsa.cli.terminal.CommandLineFailure;
 
 import org.jspecify.annotations.Nullable;
@@ -17,6 +14,10 @@ import org.yaml.snakeyaml.nodes.NodeId;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.representer.Representer;
 import org.yaml.snakeyaml.resolver.Resolver;
+
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.File;
 import java.io.FileInputStream;
@@ -84,7 +85,10 @@ final class EtcdConfigFile {
             var entries = new ArrayList<Entry>();
             addSection("", parse(content), entries);
             return entries;
-        } catch (IOException | YAMLException | IllegalArgumentException failure) {
+        } catch (IOException
+                | YAMLException
+                | JacksonException
+                | IllegalArgumentException failure) {
             throw CommandLineFailure.usage(
                     "cannot read etcd's configuration file: " + failure.getMessage());
         }
@@ -149,8 +153,8 @@ final class EtcdConfigFile {
     private static String text(EtcdValueType type, JsonNode value) {
         var text = text(value);
         return switch (type) {
-            case DURATION -> value.isNumber() ? value.bigIntegerValue() + "ns" : text;
-            case NUMBER, SIGNED -> value.isNumber() ? value.bigIntegerValue().toString() : text;
+            case DURATION -> value.isNumber() ? value.asBigInteger() + "ns" : text;
+            case NUMBER, SIGNED -> value.isNumber() ? value.asBigInteger().toString() : text;
             case SWITCH ->
                     text.replaceFirst("(?i)^(y|yes|on)$", "true")
                             .replaceFirst("(?i)^(n|no|off)$", "false");
@@ -159,7 +163,7 @@ final class EtcdConfigFile {
     }
 
     private static String text(JsonNode value) {
-        if (value.isContainerNode()) {
+        if (value.isContainer()) {
             var parts = new StringJoiner(",").setEmptyValue("");
             value.valueStream()
                     .map(EtcdConfigFile::text)
@@ -167,6 +171,6 @@ final class EtcdConfigFile {
                     .forEach(parts::add);
             return parts.toString();
         }
-        return value.isNull() ? "" : value.asText();
+        return value.asString();
     }
 }

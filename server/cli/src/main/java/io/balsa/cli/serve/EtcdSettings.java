@@ -2,10 +2,6 @@ package io.balsa.cli.serve;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-
 import io.balsa.cli.serve.EtcdFlag.Copied;
 import io.balsa.cli.serve.EtcdFlag.Ignored;
 import io.balsa.cli.serve.EtcdFlag.Refused;
@@ -14,6 +10,7 @@ import io.balsa.cli.serve.EtcdFlag.Renamed;
 import io.balsa.cli.serve.EtcdFlag.Translated;
 import io.balsa.cli.serve.EtcdFlags.Given;
 import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.cli.terminal.OutputJson;
 import io.balsa.server.config.ListenUrl;
 import io.balsa.server.config.Overrides;
 import io.balsa.server.config.Setting;
@@ -24,6 +21,8 @@ import io.balsa.server.startup.StartException;
 import io.balsa.server.startup.etcd.EtcdDataDirectory;
 
 import org.jspecify.annotations.Nullable;
+
+import tools.jackson.core.JacksonException;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -418,21 +417,17 @@ final class EtcdSettings {
     }
 
     private void logRotation() {
-        var config = json(flags.takeText(ROTATION, "{}"));
-        var size = config.path("maxsize").asLong();
-        put(Settings.LOG_FILE_BYTES, (size > 0 ? size : ROTATION_MEBIBYTES) << 20);
-        put(Settings.LOG_DAYS, config.path("maxage").asLong());
-        put(Settings.LOG_FILES, config.path("maxbackups").asLong());
-        if (config.path("compress").asBoolean()) {
-            notes.add("--%s: rotated files are not compressed".formatted(ROTATION));
-        }
-    }
-
-    /// Go matches keys regardless of case.
-    private static JsonNode json(String text) {
         try {
-            return new JsonMapper().readTree(text.toLowerCase(Locale.ROOT));
-        } catch (JsonProcessingException invalid) {
+            // Go matches keys regardless of case.
+            var config = OutputJson.parse(flags.takeText(ROTATION, "{}").toLowerCase(Locale.ROOT));
+            var size = config.path("maxsize").asLong();
+            put(Settings.LOG_FILE_BYTES, (size > 0 ? size : ROTATION_MEBIBYTES) << 20);
+            put(Settings.LOG_DAYS, config.path("maxage").asLong());
+            put(Settings.LOG_FILES, config.path("maxbackups").asLong());
+            if (config.path("compress").asBoolean()) {
+                notes.add("--%s: rotated files are not compressed".formatted(ROTATION));
+            }
+        } catch (JacksonException invalid) {
             throw CommandLineFailure.usage(
                     "--%s is not valid JSON: %s".formatted(ROTATION, invalid.getOriginalMessage()));
         }

@@ -1,11 +1,10 @@
 package io.balsa.cli.terminal;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Reads and writes JSON.
 public final class OutputJson {
@@ -23,8 +22,8 @@ public final class OutputJson {
 
     /// Parses JSON.
     ///
-    /// @throws JsonProcessingException if the text is not JSON
-    public static JsonNode parse(String text) throws JsonProcessingException {
-        return MAPPER.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(text);
+    /// @throws JacksonException if the text is not JSON
+    public static JsonNode parse(String text) {
+        return MAPPER.readTree(text);
     }
 }

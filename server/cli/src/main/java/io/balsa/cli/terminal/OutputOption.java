@@ -1,10 +1,10 @@
 package io.balsa.cli.terminal;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+
+import tools.jackson.databind.JsonNode;
 
 import java.io.PrintWriter;
 import java.util.List;
@@ -43,7 +43,7 @@ public final class OutputOption {
         if (isTable() && json.isObject() && json.valueStream().allMatch(JsonNode::isValueNode)) {
             var table =
                     new Table(json.propertyStream().map(Map.Entry::getKey).toArray(String[]::new));
-            table.row(json.valueStream().map(JsonNode::asText).toArray(String[]::new));
+            table.row(json.valueStream().map(JsonNode::asString).toArray(String[]::new));
             write(table.text());
         } else {
             write(isJson() ? json.toPrettyString() + "\n" : text);

@@ -39,13 +39,12 @@ class BenchCommandIT {
         assertThat(outcome.exitCode()).isZero();
         assertThat(server.puts).hasValue(500);
         var json = OutputJson.parse(outcome.out());
-        assertThat(json.get("operation").asText()).isEqualTo("put");
+        assertThat(json.get("operation").asString()).isEqualTo("put");
         assertThat(json.get("clients").asInt()).isEqualTo(8);
         assertThat(json.get("requests").asLong()).isEqualTo(500);
         assertThat(json.get("throughput_per_second").asDouble()).isPositive();
         assertThat(json.get("failures").isEmpty()).isTrue();
-        assertThat(json.get("latency_ms").fieldNames())
-                .toIterable()
+        assertThat(json.get("latency_ms").propertyNames())
                 .containsExactly("p50", "p90", "p99", "p99.9", "max", "mean");
     }
 

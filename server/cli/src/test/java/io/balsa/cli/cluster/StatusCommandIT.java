@@ -55,13 +55,13 @@ class StatusCommandIT {
                 OutputJson.parse(
                         CliRunner.run("status", "-o", "json", "-e", up + "," + down).out());
 
-        assertThat(json.get("status").asText()).isEqualTo("HEALTHY");
+        assertThat(json.get("status").asString()).isEqualTo("HEALTHY");
         assertThat(json.get("problems")).isEmpty();
-        assertThat(json.at("/endpoints/0/endpoint").asText()).isEqualTo(up);
-        assertThat(json.at("/endpoints/0/role").asText()).isEqualTo("Leader");
+        assertThat(json.at("/endpoints/0/endpoint").asString()).isEqualTo(up);
+        assertThat(json.at("/endpoints/0/role").asString()).isEqualTo("Leader");
         assertThat(json.at("/endpoints/0/leader").asLong()).isOne();
         assertThat(json.at("/endpoints/0/membership/members/0/voter").asBoolean()).isTrue();
-        assertThat(json.at("/endpoints/1/unreachable").asText()).isEqualTo("connection refused");
+        assertThat(json.at("/endpoints/1/unreachable").asString()).isEqualTo("connection refused");
     }
 
     @Test

@@ -107,7 +107,7 @@ class ConfigCommandTest {
         var outcome = CliRunner.run("config", "check", "-o", "json", "--set", "raft.priority=3");
 
         var all = OutputJson.parse(outcome.out());
-        assertThat(all.valueStream().map(each -> each.get("key").asText()))
+        assertThat(all.valueStream().map(each -> each.get("key").asString()))
                 .contains("node.node_id", "storage.flush_interval_ms");
         assertThat(all.valueStream().map(Object::toString))
                 .contains(

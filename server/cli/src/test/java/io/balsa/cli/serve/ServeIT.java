@@ -68,10 +68,10 @@ class ServeIT {
             assertThat(member.exitCode()).isZero();
             for (var line : lines) {
                 var object = OutputJson.parse(line);
-                assertThat(Instant.parse(object.get("ts").asText())).isInThePast();
-                assertThat(object.get("level").asText()).matches("debug|info|warn|error");
-                assertThat(object.get("caller").asText()).contains(".");
-                assertThat(object.get("msg").asText()).isNotEmpty();
+                assertThat(Instant.parse(object.get("ts").asString())).isInThePast();
+                assertThat(object.get("level").asString()).matches("debug|info|warn|error");
+                assertThat(object.get("caller").asString()).contains(".");
+                assertThat(object.get("msg").asString()).isNotEmpty();
             }
         }
     }

@@ -1,9 +1,9 @@
 package io.balsa.server.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -62,7 +62,7 @@ final class BrowserPage implements WebSocket.Listener {
         if (isLast) {
             try {
                 onMessage(Chromium.JSON.readTree(partial.toString()));
-            } catch (IOException broken) {
+            } catch (JacksonException broken) {
                 errors.add(broken.toString());
             }
             partial.setLength(0);
@@ -76,14 +76,14 @@ final class BrowserPage implements WebSocket.Listener {
         if (completed != null) {
             completed.complete(message);
         }
-        switch (message.path("method").asText()) {
+        switch (message.path("method").asString()) {
             case "Runtime.exceptionThrown" ->
                     errors.add(message.at("/params/exceptionDetails").toString());
             case "Runtime.consoleAPICalled" -> errors.add(message.at("/params/args").toString());
             case "Log.entryAdded" -> {
                 var entry = message.at("/params/entry");
                 // Network errors from a stopped member are expected.
-                if (entry.path("source").asText().equals("security")) {
+                if (entry.path("source").asString().equals("security")) {
                     errors.add(entry.toString());
                 }
             }
@@ -116,7 +116,7 @@ final class BrowserPage implements WebSocket.Listener {
 
     /// The link to what the page shows now.
     URI link() throws Exception {
-        return URI.create(evaluate("location.href").asText());
+        return URI.create(evaluate("location.href").asString());
     }
 
     /// The value of an expression, which may use what [#FINDERS] defines.
@@ -146,7 +146,7 @@ final class BrowserPage implements WebSocket.Listener {
             if (System.nanoTime() - start > TIMEOUT_NANOS) {
                 throw new AssertionError(
                         "%s did not become true on this page:%n%s%n%s"
-                                .formatted(expression, evaluate("text()").asText(), errors));
+                                .formatted(expression, evaluate("text()").asString(), errors));
             }
             LockSupport.parkNanos(POLL_NANOS);
         }
@@ -241,7 +241,7 @@ final class BrowserPage implements WebSocket.Listener {
                 "DOM.setFileInputFiles",
                 Map.of(
                         "objectId",
-                        field.at("/result/objectId").asText(),
+                        field.at("/result/objectId").asString(),
                         "files",
                         List.of(file.toString())));
     }
@@ -274,12 +274,12 @@ final class BrowserPage implements WebSocket.Listener {
 
     /// Saves a screenshot as a PNG.
     void screenshot(Path file) throws Exception {
-        var png = send("Page.captureScreenshot", Map.of("format", "png")).get("data").asText();
+        var png = send("Page.captureScreenshot", Map.of("format", "png")).get("data").asString();
         Files.createDirectories(file.getParent());
         Files.write(file, Base64.getDecoder().decode(png));
     }
 
-    static String literal(String text) throws IOException {
+    static String literal(String text) {
         return Chromium.JSON.writeValueAsString(text);
     }
 }

@@ -1,7 +1,7 @@
 package io.balsa.server.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 import java.io.IOException;
 import java.net.URI;
@@ -98,8 +98,8 @@ final class Chromium implements AutoCloseable {
     /// Opens a page in a tab of its own, in a session that shares nothing with other pages.
     BrowserPage open(URI target) throws Exception {
         JsonNode tab = JSON.readTree(command("PUT", "/json/new?about:blank"));
-        tabs.add(tab.get("id").asText());
-        var page = new BrowserPage(http, URI.create(tab.get("webSocketDebuggerUrl").asText()));
+        tabs.add(tab.get("id").asString());
+        var page = new BrowserPage(http, URI.create(tab.get("webSocketDebuggerUrl").asString()));
         page.go(target);
         return page;
     }

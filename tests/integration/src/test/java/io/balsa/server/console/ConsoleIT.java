@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 
 import io.balsa.kv.store.model.Bytes;
@@ -22,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+
+import tools.jackson.databind.JsonNode;
 
 import java.io.FileFilter;
 import java.net.URI;
@@ -91,7 +92,7 @@ class ConsoleIT {
 
     /// Writes a key that a lease of ten minutes holds.
     private void register(String key, String value) throws Exception {
-        var lease = call("lease/grant", "{'TTL':600}").get("ID").asText();
+        var lease = call("lease/grant", "{'TTL':600}").get("ID").asString();
         call(
                 "kv/put",
                 "{'key':'%s','value':'%s','lease':'%s'}"
@@ -99,7 +100,7 @@ class ConsoleIT {
     }
 
     private void campaign(String name, String value) throws Exception {
-        var lease = call("lease/grant", "{'TTL':600}").get("ID").asText();
+        var lease = call("lease/grant", "{'TTL':600}").get("ID").asString();
         call(
                 "election/campaign",
                 "{'name':'%s','lease':'%s','value':'%s'}"
@@ -318,12 +319,12 @@ class ConsoleIT {
         var page = open("keys?key=exact/json");
         page.awaitText("\"id\": 9007199254740993,");
         page.awaitCount("pre .cm-number", 3);
-        var shown = page.evaluate("document.querySelector('.entry pre').textContent").asText();
+        var shown = page.evaluate("document.querySelector('.entry pre').textContent").asString();
         page.evaluate("navigator.clipboard.writeText = async text => (self.copied = text)");
         page.press("Copy");
 
         assertThat(shown).isEqualToIgnoringWhitespace(json);
-        assertThat(page.evaluate("self.copied").asText()).isEqualTo(json);
+        assertThat(page.evaluate("self.copied").asString()).isEqualTo(json);
         page.press("pod");
         page.await("/kind\\s+Pod\\s+name\\s+web-0/.test(text())");
     }
@@ -513,13 +514,15 @@ class ConsoleIT {
         page.awaitText("a\\u{202e}b\\u{0}c\\n");
         page.press("b\\xff\\x00");
         page.awaitText("000000  ff 00");
-        assertThat(page.evaluate("document.querySelector('.entry .commands').textContent").asText())
+        assertThat(
+                        page.evaluate("document.querySelector('.entry .commands').textContent")
+                                .asString())
                 .contains("curl")
                 .doesNotContain("balsa get");
         page.press("huge");
         page.awaitText("Showing the first 64 KiB.");
 
-        assertThat(page.evaluate("document.title").asText()).isEqualTo("Keys · Balsa");
+        assertThat(page.evaluate("document.title").asString()).isEqualTo("Keys · Balsa");
         assertThat(page.errors()).isEmpty();
     }
 
@@ -594,7 +597,7 @@ class ConsoleIT {
         watch.awaitText("Changes appear here");
         watch.press("Pause");
         watch.awaitText("Paused");
-        assertThat(watch.evaluate("text()").asText()).doesNotContain("while paused");
+        assertThat(watch.evaluate("text()").asString()).doesNotContain("while paused");
         put("config/a", "second");
         watch.awaitText("1 change while paused");
         watch.press("Resume");

@@ -113,7 +113,7 @@ class ConsoleLayoutIT {
         for (var host = 1; host <= 3; host++) {
             put(server, "app/servers/10.0.0." + host, "{\"port\": 8080}");
         }
-        var lease = http.postJson(server, "/v3/lease/grant", "{'TTL':600}").get("ID").asText();
+        var lease = http.postJson(server, "/v3/lease/grant", "{'TTL':600}").get("ID").asString();
         var _ =
                 http.postJson(
                         server,
@@ -121,7 +121,7 @@ class ConsoleLayoutIT {
                         "{'name':'%s','lease':'%s','value':'%s'}"
                                 .formatted(base64("jobs/scheduler"), lease, base64("10.0.0.2")));
         for (var host = 2; host <= 3; host++) {
-            var held = http.postJson(server, "/v3/lease/grant", "{'TTL':600}").get("ID").asText();
+            var held = http.postJson(server, "/v3/lease/grant", "{'TTL':600}").get("ID").asString();
             var address =
                     "{'Addr':'10.0.0.%d:8080','Metadata':{'zone':'eu-%d'}}".formatted(host, host);
             put(server, "services/web/10.0.0." + host, address.replace('\'', '"'), held);

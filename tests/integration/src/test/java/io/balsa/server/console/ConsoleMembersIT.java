@@ -135,7 +135,7 @@ class ConsoleMembersIT {
         page.evaluate("document.querySelector('dialog input[type=checkbox]').click()");
         page.press("Add");
         page.awaitText("balsa serve");
-        var command = page.evaluate("document.querySelector('dialog pre').textContent").asText();
+        var command = page.evaluate("document.querySelector('dialog pre').textContent").asString();
         page.press("Done");
         return command;
     }
@@ -273,13 +273,13 @@ class ConsoleMembersIT {
         page.press("Log in");
         page.awaitText("Keys by prefix");
 
-        assertThat(page.evaluate(endTokens).asText()).isEqualTo("1");
+        assertThat(page.evaluate(endTokens).asString()).isEqualTo("1");
         page.press("Access");
         page.awaitText("requests require a user whose roles permit them.");
 
         page.evaluate("Date.now = (now => () => now() + 31 * 60_000)(Date.now)");
         page.awaitText("This cluster requires authentication.");
-        assertThat(page.evaluate("JSON.stringify(sessionStorage)").asText())
+        assertThat(page.evaluate("JSON.stringify(sessionStorage)").asString())
                 .doesNotContain("token");
     }
 

@@ -1,6 +1,6 @@
 package io.balsa.scenarios.deploy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.util.Objects;
@@ -16,13 +16,7 @@ final class OpenApiRoutes {
     static Set<String> all() throws IOException {
         try (var json =
                 Objects.requireNonNull(OpenApiRoutes.class.getResourceAsStream(DESCRIPTION))) {
-            var paths = new TreeSet<String>();
-            new ObjectMapper()
-                    .readTree(json)
-                    .get("paths")
-                    .fieldNames()
-                    .forEachRemaining(paths::add);
-            return paths;
+            return new TreeSet<>(new ObjectMapper().readTree(json).get("paths").propertyNames());
         }
     }
 }

@@ -2,8 +2,6 @@ package io.balsa.server.api.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-
 import io.balsa.server.net.http.BadRequest;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpRequest;
@@ -12,6 +10,8 @@ import io.balsa.server.net.http.Json;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.telemetry.metrics.RecentMetrics;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
+
+import tools.jackson.databind.node.ArrayNode;
 
 /// The routes below `/metrics`.
 ///

@@ -3,11 +3,6 @@ package io.balsa.server.api.gateway;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
@@ -21,8 +16,13 @@ import io.balsa.server.net.http.Json;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -67,7 +67,7 @@ final class RequestReader {
     static List<Message> read(ByteBuffer body, Message prototype, boolean onlyFirst)
             throws BadRequest {
         var messages = new ArrayList<Message>();
-        try (var json = JSON.createParser(Json.reader(body))) {
+        try (var json = JSON.createParser(ObjectReadContext.empty(), Json.reader(body))) {
             var reader = new RequestReader(json);
             while ((messages.isEmpty() || !onlyFirst) && json.nextToken() != null) {
                 var message = prototype.newBuilderForType();
@@ -77,14 +77,12 @@ final class RequestReader {
                 messages.add(message.build());
             }
             return messages;
-        } catch (JsonProcessingException broken) {
+        } catch (JacksonException broken) {
             throw Json.malformed(broken);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
         }
     }
 
-    private void fill(Message.Builder message) throws IOException, BadRequest {
+    private void fill(Message.Builder message) throws BadRequest {
         if (json.currentToken() != JsonToken.START_OBJECT) {
             throw wrong("an object");
         }
@@ -112,8 +110,7 @@ final class RequestReader {
         return null;
     }
 
-    private void set(Message.Builder message, FieldDescriptor field)
-            throws IOException, BadRequest {
+    private void set(Message.Builder message, FieldDescriptor field) throws BadRequest {
         message.clearField(field);
         var choice = field.getContainingOneof();
         if (choice != null && message.hasOneof(choice)) {
@@ -139,16 +136,15 @@ final class RequestReader {
 
     /// etcd ignores a name that its enum does not have. In a comparison, that could make a
     /// transaction overwrite what it should have kept.
-    private boolean isIgnoredName(FieldDescriptor field) throws IOException {
+    private boolean isIgnoredName(FieldDescriptor field) {
         return field.getJavaType() == FieldDescriptor.JavaType.ENUM
                 && json.currentToken() == JsonToken.VALUE_STRING
-                && field.getEnumType().findValueByName(json.getText()) == null
+                && field.getEnumType().findValueByName(json.getString()) == null
                 && field.getFile().getPackage().matches("etcdserverpb|authpb")
                 && !field.getContainingType().getName().equals("Compare");
     }
 
-    private Object value(Message.Builder message, FieldDescriptor field)
-            throws IOException, BadRequest {
+    private Object value(Message.Builder message, FieldDescriptor field) throws BadRequest {
         return switch (field.getJavaType()) {
             case INT -> (int) integer(Integer.MIN_VALUE, Integer.MAX_VALUE);
             case LONG ->
@@ -169,7 +165,7 @@ final class RequestReader {
         };
     }
 
-    private long integer(long min, long max) throws IOException, BadRequest {
+    private long integer(long min, long max) throws BadRequest {
         try {
             var value = Long.parseLong(digits());
             if (value >= min && value <= max) {
@@ -181,7 +177,7 @@ final class RequestReader {
         throw wrong("an integer from %d to %d".formatted(min, max));
     }
 
-    private long unsigned() throws IOException, BadRequest {
+    private long unsigned() throws BadRequest {
         try {
             return Long.parseUnsignedLong(digits());
         } catch (NumberFormatException _) {
@@ -191,9 +187,9 @@ final class RequestReader {
 
     /// Many languages cannot represent 64-bit integers as JSON numbers, so strings are accepted
     /// too.
-    private String digits() throws IOException, BadRequest {
+    private String digits() throws BadRequest {
         return json.currentToken() == JsonToken.VALUE_NUMBER_INT
-                ? json.getText()
+                ? json.getString()
                 : text("an integer");
     }
 
@@ -205,15 +201,15 @@ final class RequestReader {
         };
     }
 
-    private String text(String expected) throws IOException, BadRequest {
+    private String text(String expected) throws BadRequest {
         if (json.currentToken() != JsonToken.VALUE_STRING) {
             throw wrong(expected);
         }
-        return json.getText();
+        return json.getString();
     }
 
     /// An unpaired surrogate cannot be encoded as UTF-8, and would become a question mark.
-    private String string() throws IOException, BadRequest {
+    private String string() throws BadRequest {
         var text = text("a string");
         if (!UTF_8.newEncoder().canEncode(text)) {
             throw wrong("valid Unicode");
@@ -222,7 +218,7 @@ final class RequestReader {
     }
 
     /// Both alphabets are accepted, and the padding may be missing.
-    private ByteString bytes() throws IOException, BadRequest {
+    private ByteString bytes() throws BadRequest {
         var text = text("a string in Base64");
         var isForUrls = text.indexOf('-') >= 0 || text.indexOf('_') >= 0;
         var alphabet = isForUrls ? Base64.getUrlDecoder() : Base64.getDecoder();
@@ -233,7 +229,7 @@ final class RequestReader {
         }
     }
 
-    private EnumValueDescriptor constant(EnumDescriptor type) throws IOException, BadRequest {
+    private EnumValueDescriptor constant(EnumDescriptor type) throws BadRequest {
         if (json.currentToken() == JsonToken.VALUE_NUMBER_INT) {
             return type.findValueByNumberCreatingIfUnknown(
                     (int) integer(Integer.MIN_VALUE, Integer.MAX_VALUE));
@@ -250,7 +246,7 @@ final class RequestReader {
     /// The error for a value that does not fit its field.
     private BadRequest wrong(String expected) {
         var location = json.currentTokenLocation();
-        var name = json.getParsingContext().pathAsPointer().toString();
+        var name = json.streamReadContext().pathAsPointer().toString();
         return new BadRequest(
                 "line %d, column %d: %s must be %s"
                         .formatted(

@@ -24,6 +24,8 @@ import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.request.RequestFailure.Outcome;
 import io.balsa.server.service.store.ReplicatedStore;
 
+import tools.jackson.databind.JsonNode;
+
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -89,7 +91,9 @@ public final class KeyRoutes {
             var fields = Json.fields(request.body());
             var prefixes = fields.node("prefixes");
             fields.finish();
-            if (!prefixes.isArray() || prefixes.size() > PREFIXES_MAX) {
+            if (!prefixes.isArray()
+                    || prefixes.size() > PREFIXES_MAX
+                    || !prefixes.valueStream().allMatch(JsonNode::isString)) {
                 throw new BadRequest(
                         "\"prefixes\" must be a list of at most %d strings"
                                 .formatted(PREFIXES_MAX));
@@ -97,7 +101,7 @@ public final class KeyRoutes {
             var ranges = new ArrayList<KeyRange>();
             for (var prefix : prefixes) {
                 try {
-                    var bytes = Base64.getDecoder().decode(prefix.asText());
+                    var bytes = Base64.getDecoder().decode(prefix.asString());
                     ranges.add(
                             bytes.length == 0
                                     ? KeyRange.ALL

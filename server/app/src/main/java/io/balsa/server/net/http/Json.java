@@ -2,25 +2,22 @@ package io.balsa.server.net.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.balsa.kv.store.model.Bytes;
 import io.netty.buffer.ByteBufInputStream;
 import io.netty.buffer.Unpooled;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
 import java.io.InputStreamReader;
 import java.io.Reader;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.util.TreeSet;
@@ -35,10 +32,7 @@ public final class Json {
 
     private static final int DEPTH_MAX = 100;
 
-    private static final JsonMapper JSON =
-            JsonMapper.builder(parsers(TOKENS_MAX))
-                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                    .build();
+    private static final JsonMapper JSON = JsonMapper.builder(parsers(TOKENS_MAX)).build();
 
     private Json() {}
 
@@ -50,8 +44,7 @@ public final class Json {
         return JsonFactory.builder()
                 .streamReadConstraints(limits.build())
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-                .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+                .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
                 .build();
     }
 
@@ -59,11 +52,7 @@ public final class Json {
     public static HttpResponse response(int status, Consumer<ObjectNode> fill) {
         var object = JSON.createObjectNode();
         fill.accept(object);
-        try {
-            return HttpResponse.json(status, JSON.writeValueAsBytes(object));
-        } catch (JsonProcessingException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
+        return HttpResponse.json(status, JSON.writeValueAsBytes(object));
     }
 
     /// Encodes a string as UTF-8.
@@ -72,7 +61,7 @@ public final class Json {
     /// @throws BadRequest if it contains an unpaired surrogate, which UTF-8 cannot encode
     public static Bytes bytes(JsonNode text, String name) throws BadRequest {
         try {
-            return Bytes.of(text.textValue());
+            return Bytes.of(text.stringValue());
         } catch (IllegalArgumentException broken) {
             throw new BadRequest("\"%s\" is %s".formatted(name, broken.getMessage()));
         }
@@ -97,22 +86,19 @@ public final class Json {
         throw new BadRequest("the body must be a JSON object, as in {\"key\":\"name\"}");
     }
 
-    /// Parses any JSON. Returns a [com.fasterxml.jackson.databind.node.MissingNode] for an empty
-    /// body.
+    /// Parses any JSON. Returns a [tools.jackson.databind.node.MissingNode] for an empty body.
     ///
     /// @throws BadRequest when it is invalid; the message says where
     public static JsonNode value(ByteBuffer body) throws BadRequest {
         try {
             return JSON.readTree(reader(body));
-        } catch (JsonProcessingException broken) {
+        } catch (JacksonException broken) {
             throw malformed(broken);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
         }
     }
 
     /// Converts a parser error for the client.
-    public static BadRequest malformed(JsonProcessingException broken) {
+    public static BadRequest malformed(JacksonException broken) {
         var position = broken.getLocation();
         return new BadRequest(
                 "malformed JSON at line %d, column %d: %s"
@@ -138,10 +124,9 @@ public final class Json {
     }
 
     /// The parser's message, without its remark on where an unfinished object began.
-    private static String reason(JsonProcessingException broken) {
-        var message = String.valueOf(broken.getOriginalMessage());
-        var detailStart = message.indexOf(" (start marker");
-        return detailStart < 0 ? message : message.substring(0, detailStart);
+    private static String reason(JacksonException broken) {
+        return String.valueOf(broken.getOriginalMessage())
+                .replaceFirst(" \\((start marker|for \\w+ starting) at .*", "");
     }
 
     /// The fields of a JSON object, read by name and type. Fields that are never read are an error.
@@ -159,12 +144,12 @@ public final class Json {
         }
 
         public String text(String name) throws BadRequest {
-            return required(name, JsonNode::isTextual, "text").textValue();
+            return required(name, JsonNode::isString, "text").stringValue();
         }
 
         /// A text as UTF-8 bytes.
         public Bytes bytes(String name) throws BadRequest {
-            return Json.bytes(required(name, JsonNode::isTextual, "text"), name);
+            return Json.bytes(required(name, JsonNode::isString, "text"), name);
         }
 
         public long number(String name) throws BadRequest {

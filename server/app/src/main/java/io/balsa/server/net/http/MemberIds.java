@@ -1,8 +1,8 @@
 package io.balsa.server.net.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
 import io.balsa.raft.model.MemberId;
+
+import tools.jackson.databind.JsonNode;
 
 import java.util.SortedMap;
 import java.util.TreeMap;

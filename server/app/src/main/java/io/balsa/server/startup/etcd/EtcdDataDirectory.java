@@ -2,7 +2,6 @@ package io.balsa.server.startup.etcd;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
@@ -26,6 +25,9 @@ import io.balsa.server.startup.directory.LogLocation.Subdirectories;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -132,7 +134,7 @@ public final class EtcdDataDirectory {
                         null);
             }
             return restore.filter(_ -> hasDatabase);
-        } catch (IOException | IllegalArgumentException failure) {
+        } catch (IOException | JacksonException | IllegalArgumentException failure) {
             throw new StartException(
                     "cannot read the log in %s: %s".formatted(wal, failure), failure);
         }
@@ -300,9 +302,9 @@ public final class EtcdDataDirectory {
                 }
                 var change = UnknownFieldSet.parseFrom(bytes(entry, 4));
                 var member = JsonMapper.builder().build().readTree(bytes(change, 4).toByteArray());
-                var name = member.path("name").asText();
+                var name = member.path("name").asString();
                 var urls = new ArrayList<String>();
-                member.path("peerURLs").forEach(url -> urls.add(url.asText()));
+                member.path("peerURLs").forEach(url -> urls.add(url.asString()));
                 members.put(name, new PeerUrls(urls));
                 if (number(change, 3) == number(metadata, 1)) {
                     own = name;

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 
 import java.nio.ByteBuffer;
 
-/// By default, Jackson interns every field name and keeps it for later requests. Clients could fill
-/// the heap with names that never repeat.
+/// By default, Jackson keeps every field name for later requests. Clients could fill the heap with
+/// names that never repeat.
 class FieldNamesTest {
     @Test
     void theGatewayKeepsNone() throws Exception {
@@ -27,8 +27,8 @@ class FieldNamesTest {
     void theOtherRoutesKeepNone() throws Exception {
         var name = "route".repeat(7_000);
 
-        var first = Json.value(objectWith(name)).fieldNames().next();
-        var second = Json.value(objectWith(name)).fieldNames().next();
+        var first = Json.value(objectWith(name)).propertyNames().iterator().next();
+        var second = Json.value(objectWith(name)).propertyNames().iterator().next();
 
         assertThat(first).isNotSameAs(second);
         assertThat(isInternedElsewhere(name)).isFalse();

@@ -85,7 +85,7 @@ class GatewayStreamsIT {
         var token =
                 http.postJson(server, "/v3/auth/authenticate", "{'name':'root','password':'x'}")
                         .get("token")
-                        .asText();
+                        .asString();
 
         try (var anonymous = new Messages(server, "/v3/watch", builder -> builder);
                 var root =

@@ -313,7 +313,8 @@ class EtcdAuthTest {
         var server = members.alone();
         addUsers(server);
         var login = "{\"name\":\"ann\",\"password\":\"word\"}";
-        var token = http.postJson(server, "/v3/auth/authenticate", login).get("token").textValue();
+        var token =
+                http.postJson(server, "/v3/auth/authenticate", login).get("token").stringValue();
         var inA = "{\"key\":\"YQ==\"}";
         var inB = "{\"key\":\"Yg==\"}";
 

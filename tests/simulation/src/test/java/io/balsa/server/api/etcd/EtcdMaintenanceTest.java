@@ -259,7 +259,7 @@ class EtcdMaintenanceTest {
         var _ = kv.compact(CompactionRequest.newBuilder().setRevision(revision).build());
 
         assertThat(alarms(maintenance)).isEmpty();
-        assertThat(http.json(server, "/health").get("health").textValue()).isEqualTo("true");
+        assertThat(http.json(server, "/health").get("health").stringValue()).isEqualTo("true");
         assertThat(kv.put(put("a", "b")).hasHeader()).isTrue();
     }
 

@@ -94,7 +94,7 @@ class GatewayStreamsTest {
     void takesAWaiterThatLeavesOutOfTheQueueOfALock() {
         var server = members.alone();
         var lock = "{'name':'YQ=='}";
-        var held = http.postJson(server, "/v3/lock/lock", lock).get("key").textValue();
+        var held = http.postJson(server, "/v3/lock/lock", lock).get("key").stringValue();
         var queue = "{'key':'YS8=','range_end':'YTA=','count_only':true}";
 
         try (var _ = http.stream(server, "/v3/lock/lock", lock)) {

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.simulator.cluster.SimulatedServer;
@@ -15,6 +13,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import tools.jackson.databind.JsonNode;
 
 import java.util.Base64;
 
@@ -30,12 +30,12 @@ class GatewayTest {
         var put = postJson(server, "kv/put", "{'key':'Zm9v','value':'YmFy'}");
         var range = postJson(server, "kv/range", "{'key':'Zm9v'}");
 
-        assertThat(put.at("/header/revision").textValue()).isEqualTo("2");
+        assertThat(put.at("/header/revision").stringValue()).isEqualTo("2");
         assertThat(range.at("/kvs").toString().replace('"', '\''))
                 .isEqualTo(
                         "[{'key':'Zm9v','create_revision':'2','mod_revision':'2',"
                                 + "'version':'1','value':'YmFy'}]");
-        assertThat(range.at("/count").textValue()).isEqualTo("1");
+        assertThat(range.at("/count").stringValue()).isEqualTo("1");
         assertThat(range.has("more")).as("default values are left out").isFalse();
     }
 
@@ -63,7 +63,7 @@ class GatewayTest {
                     "{'x':[{}],'key':'YQ==','range_end':'_w','limit':1,'sort_order':2,'y':null}"
                 }) {
             var range = postJson(server, "kv/range", form);
-            assertThat(range.at("/kvs/0/key").textValue()).as(form).isEqualTo(base64("c"));
+            assertThat(range.at("/kvs/0/key").stringValue()).as(form).isEqualTo(base64("c"));
             assertThat(range.at("/more").booleanValue()).as(form).isTrue();
         }
         assertThat(postJson(server, "kv/range", "{'key':'YQ==','revision':null}").has("kvs"))
@@ -181,7 +181,7 @@ class GatewayTest {
 
         assertThat(rejected).startsWith("401 ").endsWith(",\"code\":16}");
         assertThat(admitted.body()).contains("member URLs are invalid");
-        assertThat(postJson(server, "cluster/member/list", "{}").at("/members/0/ID").textValue())
+        assertThat(postJson(server, "cluster/member/list", "{}").at("/members/0/ID").stringValue())
                 .isEqualTo("1");
     }
 
@@ -191,12 +191,12 @@ class GatewayTest {
 
         var version = http.json(server, "/version");
 
-        var number = postJson(server, "maintenance/status", "").get("version").textValue();
+        var number = postJson(server, "maintenance/status", "").get("version").stringValue();
         assertThat(number).matches("3\\.[0-9]+\\.[0-9]+");
-        assertThat(version.get("etcdserver").textValue()).isEqualTo(number);
+        assertThat(version.get("etcdserver").stringValue()).isEqualTo(number);
         var minor = number.substring(0, number.lastIndexOf('.')) + ".0";
-        assertThat(version.get("etcdcluster").textValue()).isEqualTo(minor);
-        assertThat(version.get("storage").textValue()).isEqualTo(minor);
+        assertThat(version.get("etcdcluster").stringValue()).isEqualTo(minor);
+        assertThat(version.get("storage").stringValue()).isEqualTo(minor);
     }
 
     private JsonNode postJson(SimulatedServer server, String path, String body) {

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+
+import tools.jackson.databind.JsonNode;
 
 import java.util.ArrayList;
 import java.util.Base64;
@@ -78,7 +78,7 @@ class KeySearchTest {
             var part = search(server, "key", "", ",'from':'%s'".formatted(next));
             all.addAll(keys(part));
             seen += part.get("seen").asInt();
-            next = part.path("next").asText(null);
+            next = part.path("next").asString(null);
         }
 
         assertThat(all).hasSize(500).isSorted().doesNotHaveDuplicates();

@@ -22,9 +22,10 @@ class KeySizesTest {
 
         var sizes = http.postJson(server, "/storage/sizes", "{'prefixes':['YXBwLw==','eA==','']}");
 
-        assertThat(sizes.get("sizes").findValuesAsText("keys")).containsExactly("2", "0", "3");
-        assertThat(sizes.get("sizes").findValuesAsText("bytes")).containsExactly("16", "0", "22");
+        assertThat(sizes.get("sizes").findValuesAsString("keys")).containsExactly("2", "0", "3");
+        assertThat(sizes.get("sizes").findValuesAsString("bytes")).containsExactly("16", "0", "22");
         assertThat(http.post(server, "/storage/sizes", "{'prefixes':['/']}")).startsWith("400 ");
+        assertThat(http.post(server, "/storage/sizes", "{'prefixes':[{}]}")).startsWith("400 ");
         assertThat(http.post(server, "/storage/sizes", "{'prefixes':'YQ=='}")).startsWith("400 ");
     }
 

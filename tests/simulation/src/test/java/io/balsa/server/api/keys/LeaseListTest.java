@@ -30,15 +30,15 @@ class LeaseListTest {
         var list = http.json(server, "/leases");
 
         assertThat(list.get("total").asInt()).isEqualTo(2);
-        assertThat(list.get("leases").findValuesAsText("id")).containsExactly("8", "7");
+        assertThat(list.get("leases").findValuesAsString("id")).containsExactly("8", "7");
         var last = list.get("leases").get(1);
         assertThat(last.get("keys")).hasSize(10);
         assertThat(last.get("more").asBoolean()).isTrue();
         assertThat(last.get("ttl_ms").asLong()).isEqualTo(600_000);
         assertThat(last.get("remaining_ms").asLong()).isBetween(579_000L, 580_000L);
-        assertThat(http.json(server, "/leases?offset=1").findValuesAsText("id"))
+        assertThat(http.json(server, "/leases?offset=1").findValuesAsString("id"))
                 .containsExactly("7");
-        assertThat(http.json(server, "/leases?id=8").findValuesAsText("id")).containsExactly("8");
+        assertThat(http.json(server, "/leases?id=8").findValuesAsString("id")).containsExactly("8");
         assertThat(http.get(server, "/leases?offset=-1")).startsWith("400 ");
     }
 

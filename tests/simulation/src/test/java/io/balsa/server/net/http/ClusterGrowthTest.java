@@ -78,7 +78,7 @@ class ClusterGrowthTest {
 
         assertThat(http.post(first, "/admin/init", "{}")).isEqualTo("200 {\"Ok\":null}");
         for (var id : List.of(2, 3)) {
-            var address = http.json(servers.get(id - 1), "/state").get("public_addr").asText();
+            var address = http.json(servers.get(id - 1), "/state").get("public_addr").asString();
             var body = "{'node_id':%d,'addr':'%s'}".formatted(id, address);
             for (var i = 0; i < 2; i++) {
                 assertThat(http.post(first, "/admin/add-learner", body))

@@ -134,14 +134,14 @@ class KeyValueRoutesTest {
 
         var state = http.json(server, "/state");
         assertThat(state.get("node_id").longValue()).isEqualTo(1);
-        assertThat(state.get("role").textValue()).isEqualTo("Leader");
+        assertThat(state.get("role").stringValue()).isEqualTo("Leader");
         assertThat(state.get("current_leader").longValue()).isEqualTo(1);
         assertThat(state.get("current_term").longValue()).isPositive();
         assertThat(state.get("last_log_index").longValue()).isPositive();
         assertThat(state.get("commit_index")).isEqualTo(state.get("last_log_index"));
         assertThat(state.get("last_applied_index")).isEqualTo(state.get("last_log_index"));
         assertThat(state.get("voters")).hasToString("[1]");
-        assertThat(state.get("client_addr").textValue()).isEqualTo(server.address());
+        assertThat(state.get("client_addr").stringValue()).isEqualTo(server.address());
         assertThat(state.get("kv")).hasToString("{\"k\":\"v\"}");
         assertThat(state.get("kv_truncated").booleanValue()).isFalse();
     }

@@ -24,7 +24,7 @@ class ClusterEventsTest {
         return http.json(server, "/cluster/events")
                 .get("events")
                 .valueStream()
-                .map(event -> event.get("kind").asText() + " " + event.get("member").asText())
+                .map(event -> event.get("kind").asString() + " " + event.get("member").asString())
                 .toList()
                 .reversed();
     }

@@ -375,10 +375,10 @@ class ClusterHealthTest {
 
         var json = http.json(servers.get(1), "/cluster/health");
 
-        assertThat(json.at("/status").asText()).isEqualTo("DEGRADED");
+        assertThat(json.at("/status").asString()).isEqualTo("DEGRADED");
         assertThat(json.at("/failures_tolerated").isInt()).isTrue();
-        assertThat(json.at("/problems/0/kind").asText()).isEqualTo("MEMBER_UNREACHABLE");
-        assertThat(json.at("/members/2/state").asText()).isEqualTo("UNREACHABLE");
+        assertThat(json.at("/problems/0/kind").asString()).isEqualTo("MEMBER_UNREACHABLE");
+        assertThat(json.at("/members/2/state").asString()).isEqualTo("UNREACHABLE");
         assertThat(http.get(servers.get(1), "/metrics"))
                 .contains(
                         "balsa_health_status{node_id=\"2\",status=\"degraded\"} 1",

@@ -42,7 +42,7 @@ record Accounts(VirtualHttpClient http, SimulatedServer server) {
 
     String token(String user) {
         var login = "{'name':'%1$s','password':'%1$s'}".formatted(user);
-        return http.postJson(server, "/v3/auth/authenticate", login).get("token").asText();
+        return http.postJson(server, "/v3/auth/authenticate", login).get("token").asString();
     }
 
     /// The status and the body of the response. Single quotes in `body` stand for double quotes.

@@ -146,7 +146,7 @@ class AuditLogTest {
         var response = http.json(server, "/audit");
 
         assertThat(response.get("enabled").asBoolean()).isTrue();
-        assertThat(response.get("lines").findValuesAsText("text"))
+        assertThat(response.get("lines").findValuesAsString("text"))
                 .anyMatch(line -> line.matches("anonymous" + CLIENT + "put \"seen\": allowed"));
     }
 

@@ -155,7 +155,7 @@ class BypassTest {
         var servers = members.three();
         var leader = members.leader(servers);
         var behind = servers.get(servers.getFirst() == leader ? 1 : 0);
-        var lease = http.postJson(behind, "/v3/lease/grant", "{'TTL':600}").get("ID").asText();
+        var lease = http.postJson(behind, "/v3/lease/grant", "{'TTL':600}").get("ID").asString();
         members.separate(behind);
         new Accounts(http, leader).enable();
 

@@ -2,14 +2,14 @@ package io.balsa.server.telemetry.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.wire.v1.ClusterHealth.Problem.Kind;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+
+import tools.jackson.databind.ObjectMapper;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,9 +5,6 @@ import static io.balsa.server.net.http.HttpMethod.POST;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
@@ -42,6 +39,9 @@ import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.ReplicatedStore.IdempotencyToken;
 
 import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.ArrayList;
 import java.util.Collection;

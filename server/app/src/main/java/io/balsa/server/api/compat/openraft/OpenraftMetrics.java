@@ -3,10 +3,6 @@ package io.balsa.server.api.compat.openraft;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
@@ -20,6 +16,10 @@ import io.balsa.server.net.http.Json;
 import io.balsa.server.net.http.RoleNames;
 
 import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;

@@ -5,9 +5,6 @@ import static com.google.common.base.CaseFormat.UPPER_UNDERSCORE;
 
 import static io.balsa.server.net.http.HttpMethod.POST;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.KeyRange;
@@ -40,6 +37,9 @@ import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.store.StoreResult;
 
 import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -141,12 +141,12 @@ public final class OpenraftRoutes {
         }
 
         private static String address(JsonNode node) throws BadRequest {
-            if (node.isTextual()) {
-                return node.textValue();
+            if (node.isString()) {
+                return node.stringValue();
             }
             for (var name : new String[] {"raft_addr", "addr"}) {
-                if (node.path(name).isTextual()) {
-                    return node.path(name).textValue();
+                if (node.path(name).isString()) {
+                    return node.path(name).stringValue();
                 }
             }
             throw new BadRequest(
@@ -264,7 +264,7 @@ public final class OpenraftRoutes {
 
         private static Bytes key(ByteBuffer body) throws BadRequest {
             var key = Json.value(body);
-            if (!key.isTextual()) {
+            if (!key.isString()) {
                 throw new BadRequest("the body must be the key as a JSON string, such as \"foo\"");
             }
             return Json.bytes(key, "key");

@@ -36,9 +36,9 @@ class HealthRoutesTest {
                                 .replace('\'', '"'));
         assertThat(http.get(server, "/livez")).isEqualTo("200 ok\n");
         assertThat(http.json(server, "/ready").get("ready").asBoolean()).isFalse();
-        assertThat(http.json(server, "/ready").at("/details/last_error").asText()).isNotBlank();
+        assertThat(http.json(server, "/ready").at("/details/last_error").asString()).isNotBlank();
         assertThat(http.get(server, "/ready?status")).startsWith("503 {\"ready\":false");
-        assertThat(http.json(server, "/status").get("role").asText()).isEqualTo("Standalone");
+        assertThat(http.json(server, "/status").get("role").asString()).isEqualTo("Standalone");
     }
 
     @Test
@@ -85,7 +85,7 @@ class HealthRoutesTest {
         assertThat(ready.at("/details/checked_at_unix_ms").asLong()).isPositive();
         assertThat(http.get(server, "/ready?status")).startsWith("200 ");
         var status = http.json(server, "/status");
-        assertThat(status.get("role").asText()).isEqualTo("Leader");
+        assertThat(status.get("role").asString()).isEqualTo("Leader");
         assertThat(status.get("term").asLong()).isEqualTo(server.state().term());
         assertThat(status.get("applied_index").asLong()).isPositive();
     }

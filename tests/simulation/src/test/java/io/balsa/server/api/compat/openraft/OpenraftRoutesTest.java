@@ -29,7 +29,7 @@ class OpenraftRoutesTest {
         var written =
                 http.postJson(server, "/write", "{'Set':{'key':'foo','value':'bar'}}").get("Ok");
 
-        assertThat(written.get("data").get("value").asText()).isEqualTo("bar");
+        assertThat(written.get("data").get("value").asString()).isEqualTo("bar");
         var term = server.state().term();
         assertThat(written.get("log_id").toString())
                 .isEqualTo(
@@ -66,7 +66,7 @@ class OpenraftRoutesTest {
         var second = http.postJson(server, "/write", compareAndSet(first, "2"));
         var stale = http.postJson(server, "/write", compareAndSet(first, "3"));
 
-        assertThat(second.at("/Ok/data/value/value").asText()).isEqualTo("2");
+        assertThat(second.at("/Ok/data/value/value").asString()).isEqualTo("2");
         assertThat(second.at("/Ok/data/value/version").asLong()).isGreaterThan(first);
         assertThat(stale.at("/Ok/data").toString()).isEqualTo("{\"value\":null}");
         assertThat(http.post(server, "/read", "'a'")).isEqualTo("200 {\"Ok\":\"2\"}");
@@ -79,7 +79,7 @@ class OpenraftRoutesTest {
         assertThat(
                         http.postJson(server, "/write", compareAndSet(0, "1"))
                                 .at("/Ok/data/value/value")
-                                .asText())
+                                .asString())
                 .isEqualTo("1");
     }
 
@@ -142,14 +142,14 @@ class OpenraftRoutesTest {
         var metrics = http.json(server, "/metrics", "accept", "application/json").get("Ok");
 
         assertThat(metrics.get("id").asLong()).isEqualTo(1);
-        assertThat(metrics.get("state").asText()).isEqualTo("Leader");
+        assertThat(metrics.get("state").asString()).isEqualTo("Leader");
         assertThat(metrics.get("current_leader").asLong()).isEqualTo(1);
         assertThat(metrics.get("current_term").asLong()).isEqualTo(server.state().term());
         assertThat(metrics.at("/membership_config/membership/configs").toString())
                 .isEqualTo("[[1]]");
-        assertThat(metrics.at("/membership_config/membership/nodes/1/addr").isTextual()).isTrue();
+        assertThat(metrics.at("/membership_config/membership/nodes/1/addr").isString()).isTrue();
         assertThat(metrics.get("last_applied").get("index").asLong()).isPositive();
-        assertThat(http.json(server, "/admin/metrics").at("/Ok/state").asText())
+        assertThat(http.json(server, "/admin/metrics").at("/Ok/state").asString())
                 .isEqualTo("Leader");
         assertThat(http.get(server, "/metrics")).contains("raft_current_term");
     }
