@@ -132,7 +132,6 @@
     <guava.version>33.8.0-android</guava.version>
     <h2.version>2.6.260</h2.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <codemirror.version>5.65.21</codemirror.version>
     <htm.version>3.1.1</htm.version>
     <js-yaml.version>4.3.3</js-yaml.version>
     <jackson.version>3.3.1</jackson.version>
@@ -458,10 +457,67 @@
         <version>${rocksdb.version}</version>
         <classifier>${rocksdb.platform}</classifier>
       </dependency>
+      <!-- CodeMirror. Its parts name each other by version ranges, hence the exclusions. -->
       <dependency>
         <groupId>org.webjars.npm</groupId>
-        <artifactId>codemirror</artifactId>
-        <version>${codemirror.version}</version>
+        <artifactId>codemirror__commands</artifactId>
+        <version>6.10.4</version>
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>codemirror__language</artifactId>
+        <version>6.12.4</version>
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>codemirror__legacy-modes</artifactId>
+        <version>6.5.1</version>
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>codemirror__state</artifactId>
+        <version>6.7.1</version>
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>codemirror__view</artifactId>
+        <version>6.43.7</version>
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>crelt</artifactId>
+        <version>1.0.7</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>lezer__common</artifactId>
+        <version>1.5.2</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>lezer__highlight</artifactId>
+        <version>1.2.3</version>
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>marijn__find-cluster-break</artifactId>
+        <version>1.0.3</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>style-mod</artifactId>
+        <version>4.1.3</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>w3c-keyname</artifactId>
+        <version>2.2.8</version>
       </dependency>
       <dependency>
         <groupId>org.webjars.npm</groupId>

@@ -46,6 +46,10 @@ public final class ConsoleRoutes {
     /// A JSDoc comment at the start of a line.
     private static final Pattern DOCUMENTATION = Pattern.compile("(?ms)^ */\\*\\*.*?\\*/");
 
+    /// An import of a package, such as `@codemirror/view`, which a browser cannot resolve.
+    private static final Pattern PACKAGE_IMPORT =
+            Pattern.compile("(?m)^(import .* from )'@?(\\w.*)'");
+
     /// The files in this package, except for [#SETTINGS].
     static final List<String> OWN_FILES =
             List.of(
@@ -60,6 +64,7 @@ public final class ConsoleRoutes {
                     "charts.js",
                     "chinese.js",
                     "code.js",
+                    "codemirror.js",
                     "components.js",
                     "diff.js",
                     "editor.js",
@@ -92,31 +97,32 @@ public final class ConsoleRoutes {
                     "tree.js",
                     "watch.js");
 
-    private static final String CODEMIRROR = "/META-INF/resources/webjars/codemirror/5.65.21/";
-
-    /// Unmodified third-party files, by name.
+    /// Third-party files, by name. A package's module is named after its WebJar.
     static final Map<String, String> LIBRARIES =
-            Map.of(
-                    "preact.js",
-                    "/META-INF/resources/_static/htm/3.1.1/preact/standalone.module.js",
-                    "uplot.js",
-                    "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot.iife.min.js",
-                    "uplot.css",
-                    "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot.min.css",
-                    "codemirror.js",
-                    CODEMIRROR + "lib/codemirror.js",
-                    "codemirror.css",
-                    CODEMIRROR + "lib/codemirror.css",
-                    "codemirror-runmode.js",
-                    CODEMIRROR + "addon/runmode/runmode.js",
-                    "codemirror-json.js",
-                    CODEMIRROR + "mode/javascript/javascript.js",
-                    "codemirror-toml.js",
-                    CODEMIRROR + "mode/toml/toml.js",
-                    "codemirror-yaml.js",
-                    CODEMIRROR + "mode/yaml/yaml.js",
-                    "js-yaml.js",
-                    "/META-INF/resources/webjars/js-yaml/4.3.3/dist/js-yaml.mjs");
+            Map.ofEntries(
+                    webjar("codemirror__commands.js", "codemirror__commands/6.10.4/dist/index.js"),
+                    webjar(
+                            "codemirror__json.js",
+                            "codemirror__legacy-modes/6.5.1/mode/javascript.js"),
+                    webjar("codemirror__language.js", "codemirror__language/6.12.4/dist/index.js"),
+                    webjar("codemirror__state.js", "codemirror__state/6.7.1/dist/index.js"),
+                    webjar("codemirror__toml.js", "codemirror__legacy-modes/6.5.1/mode/toml.js"),
+                    webjar("codemirror__view.js", "codemirror__view/6.43.7/dist/index.js"),
+                    webjar("codemirror__yaml.js", "codemirror__legacy-modes/6.5.1/mode/yaml.js"),
+                    webjar("crelt.js", "crelt/1.0.7/index.js"),
+                    webjar("js-yaml.js", "js-yaml/4.3.3/dist/js-yaml.mjs"),
+                    webjar("lezer__common.js", "lezer__common/1.5.2/dist/index.js"),
+                    webjar("lezer__highlight.js", "lezer__highlight/1.2.3/dist/index.js"),
+                    webjar(
+                            "marijn__find-cluster-break.js",
+                            "marijn__find-cluster-break/1.0.3/src/index.js"),
+                    webjar("style-mod.js", "style-mod/4.1.3/src/style-mod.js"),
+                    webjar("uplot.css", "uplot/1.6.30/dist/uPlot.min.css"),
+                    webjar("uplot.js", "uplot/1.6.30/dist/uPlot.iife.min.js"),
+                    webjar("w3c-keyname.js", "w3c-keyname/2.2.8/index.js"),
+                    Map.entry(
+                            "preact.js",
+                            "/META-INF/resources/_static/htm/3.1.1/preact/standalone.module.js"));
 
     private static final Map<String, String> CONTENT_TYPES =
             Map.of(
@@ -147,6 +153,10 @@ public final class ConsoleRoutes {
                 SETTINGS,
                 CompletableFuture.completedFuture(
                         ConsoleFile.of("application/json", json.getBytes(UTF_8))));
+    }
+
+    private static Map.Entry<String, String> webjar(String name, String path) {
+        return Map.entry(name, "/META-INF/resources/webjars/" + path);
     }
 
     /// Adds the console's routes.
@@ -184,16 +194,20 @@ public final class ConsoleRoutes {
 
     private ConsoleFile load(String name) {
         var type = CONTENT_TYPES.get(name.substring(name.lastIndexOf('.') + 1));
-        var isOwnScript = name.endsWith(".js") && OWN_FILES.contains(name);
-        var content = isOwnScript ? withoutDocumentation(read(name)) : read(name);
+        var content = name.endsWith(".js") ? forBrowser(read(name)) : read(name);
         return ConsoleFile.of(String.valueOf(type), name.equals(INDEX) ? linked(content) : content);
     }
 
-    /// Strips JSDoc comments to save bytes. Line numbers are preserved, so that browser errors
-    /// point at the right source line.
-    private static byte[] withoutDocumentation(byte[] script) {
+    /// Resolves imports, and strips JSDoc comments to save bytes. Line numbers are preserved, so
+    /// that browser errors point at the right source line.
+    private static byte[] forBrowser(byte[] script) {
+        var resolved =
+                PACKAGE_IMPORT
+                        .matcher(new String(script, UTF_8))
+                        .replaceAll(found ->
+                                "$1'./%s.js'".formatted(found.group(2).replace("/", "__")));
         return DOCUMENTATION
-                .matcher(new String(script, UTF_8))
+                .matcher(resolved)
                 .replaceAll(comment -> comment.group().replaceAll("[^\n]", ""))
                 .getBytes(UTF_8);
     }

@@ -1,34 +1,24 @@
 /** Highlighted text and a text editor, both from CodeMirror, which is loaded on demand. */
-import {html, useEffect, useLayoutEffect, useMemo, useRef} from './preact.js';
+import {html, useLayoutEffect, useMemo, useRef} from './preact.js';
 import {Failure, Segments, useLive} from './components.js';
 import {FORMATS, indentJson, validate} from './formats.js';
 import {Icon} from './icons.js';
-import {loadFiles} from './libraries.js';
 import {t} from './i18n.js';
-
-const MODES = {json: 'application/json', yaml: 'yaml', toml: 'toml'};
 
 /** Validation waits for a pause in typing. */
 const PAUSE_MILLIS = 250;
 
 function useLibrary(isNeeded = true) {
-    return useLive(async () => isNeeded && loadFiles(
-        'codemirror.css', 'codemirror.js', 'codemirror-runmode.js',
-        'codemirror-json.js', 'codemirror-yaml.js', 'codemirror-toml.js'), [isNeeded]);
+    return useLive(async () => isNeeded && import('./codemirror.js'), [isNeeded]);
 }
 
 /** A text, highlighted once the library has loaded. */
 export function Code({text, format}) {
-    const {value: isLoaded} = useLibrary(format in MODES);
-    const tokens = useMemo(() => {
-        if (!isLoaded || !(format in MODES)) {
-            return text;
-        }
-        const found = [];
-        window.CodeMirror.runMode(text, MODES[format], (token, style) =>
-            found.push(style ? html`<span class=${style.replace(/\w+/g, 'cm-$&')}>${token}</span>` : token));
-        return found;
-    }, [text, format, Boolean(isLoaded)]);
+    const {value: library} = useLibrary(format in FORMATS);
+    const tokens = useMemo(() => library && text && format in FORMATS
+        ? library.highlight(text, format).map(([piece, colour]) =>
+            colour ? html`<span class="token-${colour}">${piece}</span>` : piece)
+        : text, [text, format, library]);
     return html`<pre tabindex="0">${tokens || t('(empty)')}</pre>`;
 }
 
@@ -54,33 +44,20 @@ function Validity({format, validation}) {
 
 /** An editor for `text`. It offers a choice of formats if there is `onFormat`. */
 export function TextEditor({label, text, onInput, format, onFormat, validation, takesFocus}) {
-    const {value: isLoaded, error} = useLibrary();
+    const {value: library, error} = useLibrary();
     const container = useRef();
     const editor = useRef(null);
     const listener = useRef();
     listener.current = onInput;
     useLayoutEffect(() => {
-        if (isLoaded) {
-            editor.current = window.CodeMirror(container.current, {
-                value: text,
-                theme: 'balsa',
-                screenReaderLabel: label,
-                lineNumbers: true,
-                lineWrapping: true,
-                lineSeparator: '\n', // Keeps carriage returns.
-                extraKeys: {Tab: false, 'Shift-Tab': false}, // They move the focus.
-            });
-            editor.current.on('changes', changed => listener.current(changed.getValue()));
-            if (takesFocus) {
-                editor.current.focus(); // With its option `autofocus`, it drops what is typed until a timer has run.
-            }
+        editor.current = library?.createEditor(container.current, {label, text, onInput: typed => listener.current(typed)});
+        if (takesFocus) {
+            editor.current?.focus();
         }
-    }, [isLoaded]);
-    useLayoutEffect(() => editor.current?.setOption('mode', MODES[format] ?? 'text/plain'), [isLoaded, format]);
-    useEffect(() => {
-        const line = validation?.line && editor.current?.addLineClass(validation.line - 1, 'background', 'invalid');
-        return () => line && editor.current.removeLineClass(line, 'background', 'invalid');
-    }, [isLoaded, validation]);
+        return editor.current?.destroy;
+    }, [library]);
+    useLayoutEffect(() => editor.current?.setFormat(format), [library, format]);
+    useLayoutEffect(() => editor.current?.setInvalidLine(validation?.line), [library, validation]);
     return html`
         <${Failure} error=${error} />
         ${onFormat && html`
@@ -89,7 +66,7 @@ export function TextEditor({label, text, onInput, format, onFormat, validation, 
                     onChange=${onFormat} />
                 <span class="space"></span>
                 ${format === 'json' && html`
-                    <button type="button" class="quiet" onClick=${() => editor.current?.setValue(indentJson(text))}>
+                    <button type="button" class="quiet" onClick=${() => editor.current?.setText(indentJson(text))}>
                         ${t('Indent')}</button>`}
             </div>`}
         <div class="editor" ref=${container}></div>

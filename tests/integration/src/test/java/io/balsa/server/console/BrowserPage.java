@@ -23,6 +23,7 @@ import java.util.concurrent.locks.LockSupport;
 /// A page in [Chromium], driven by its visible text as a user would. Uses the DevTools protocol.
 final class BrowserPage implements WebSocket.Listener {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final int CONTROL = 2;
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /// Finds visible elements: a button or link by its text or label, and a field by its label.
@@ -38,9 +39,11 @@ final class BrowserPage implements WebSocket.Listener {
             const labelOf = element => element.getAttribute('aria-label')
                 ?? element.closest('label')?.querySelector('span')?.textContent
                 ?? element.closest('label')?.textContent ?? '';
-            const fields = () => [...window().querySelectorAll('input, textarea, select')];
+            const editors = () => [...window().querySelectorAll('.editor')]
+                .flatMap(host => host.shadowRoot?.querySelector('[role=textbox]') ?? []);
+            const fields = () => [...window().querySelectorAll('input, textarea, select'), ...editors()];
             const field = label => last(fields().filter(each => labelOf(each).trim() === label));
-            const text = () => document.body.innerText;
+            const text = () => [document.body, ...editors()].map(each => each.innerText).join('\\n');
             """;
 
     private final WebSocket socket;
@@ -183,8 +186,18 @@ final class BrowserPage implements WebSocket.Listener {
     void fill(String label, String text) throws Exception {
         var found = "field(%s)".formatted(literal(label));
         await(found);
-        evaluate("(%s.focus(), %s.select())".formatted(found, found));
-        evaluate("%s.closest('.CodeMirror')?.CodeMirror.execCommand('selectAll')".formatted(found));
+        evaluate(found + ".focus()");
+        send(
+                "Input.dispatchKeyEvent",
+                Map.of(
+                        "type",
+                        "keyDown",
+                        "key",
+                        "a",
+                        "modifiers",
+                        CONTROL,
+                        "commands",
+                        List.of("selectAll")));
         if (text.isEmpty()) {
             key("Delete");
         } else {

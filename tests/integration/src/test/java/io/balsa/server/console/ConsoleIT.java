@@ -272,6 +272,7 @@ class ConsoleIT {
         page.await("named('Save anyway')");
         page.press("TOML");
         page.awaitText("Line 1:");
+        page.await("field('Value').querySelector('.invalid')");
         page.press("YAML");
         page.fill("Value", "a: 10\nb: 2\nc: 3\n");
         page.awaitText("Valid YAML");
@@ -298,17 +299,26 @@ class ConsoleIT {
         page.await("named('Edit')");
         page.evaluate(
                 """
-                new MutationObserver((_, observer) => {
-                    if (field('Value')) {
-                        observer.disconnect();
-                        document.execCommand('insertText', false, 'typed, ');
-                    }
-                }).observe(document.body, {childList: true, subtree: true})\
+                addEventListener('focusin', () => field('Value')
+                    && queueMicrotask(() => document.execCommand('insertText', false, 'typed, ')))\
                 """);
 
         page.press("Edit");
 
         page.awaitText("typed, stored");
+    }
+
+    @Test
+    void keepsCarriageReturnsAndControlCharactersOfAnEditedValue() throws Exception {
+        put("returns", "a\r\nb\rc\u200b\n");
+        var page = open("keys?key=returns");
+        page.press("Edit");
+        page.await("field('Value')");
+        page.key("Enter");
+        page.press("Save");
+        page.await("named('Edit')");
+
+        assertThat(value("returns")).isEqualTo("\na\r\nb\rc\u200b\n");
     }
 
     @Test
@@ -318,7 +328,7 @@ class ConsoleIT {
         put("exact/pod", "k8s\0\n\t\n\2v1\22\3Pod\22\t\n\7\n\5web-0");
         var page = open("keys?key=exact/json");
         page.awaitText("\"id\": 9007199254740993,");
-        page.awaitCount("pre .cm-number", 3);
+        page.awaitCount("pre .token-orange", 3);
         var shown = page.evaluate("document.querySelector('.entry pre').textContent").asString();
         page.evaluate("navigator.clipboard.writeText = async text => (self.copied = text)");
         page.press("Copy");
