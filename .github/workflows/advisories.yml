@@ -15,8 +15,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -25,6 +25,6 @@ jobs:
         with: {maven-version: 3.10.3}
       - run: mvn -B -ntp package -Psbom -Dmaven.test.skip -DskipChecks -pl deploy/packages -am
       - run: cp deploy/packages/target/unchecked/balsa-*.cdx.json balsa.cdx.json
-      - uses: google/osv-scanner-action/osv-scanner-action@v2.2.4
+      - uses: google/osv-scanner-action/osv-scanner-action@v2.6.0
         with:
           scan-args: --lockfile=balsa.cdx.json

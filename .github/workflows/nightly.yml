@@ -20,10 +20,10 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 350
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # The suite `upgrade` builds the last release.
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: |
@@ -32,18 +32,18 @@ jobs:
           cache: maven
       - uses: stCarolas/setup-maven@v5
         with: {maven-version: 3.10.3}
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with:
           go-version: "1.27"
           cache: false
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with: {node-version: 26}
       - uses: actions/setup-python@v5 # The version is in .python-version.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       # Root installs packages, and creates namespaces and mounts. A suite that cannot run fails the job.
       - run: sudo --preserve-env env "PATH=$PATH" "JAVA17_HOME=$JAVA_HOME_17_X64" scripts/nightly.sh ${{ matrix.suites }}
       - if: always()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: nightly-logs-${{ matrix.name }}
           path: target/nightly
