@@ -75,11 +75,17 @@ final class JwtTokens implements UserTokens {
                             && claims.getOrDefault(EXPIRY, Long.MAX_VALUE) instanceof Number expiry
                     ? new Claims(
                             name,
-                            revision.longValue(),
-                            claims.get(PASSWORD_REVISION) instanceof Long known ? known : null,
-                            notBefore.longValue(),
-                            expiry.longValue())
+                            clamp(revision),
+                            claims.get(PASSWORD_REVISION) instanceof Number known
+                                    ? clamp(known)
+                                    : null,
+                            clamp(notBefore),
+                            clamp(expiry))
                     : null;
+        }
+
+        private static long clamp(Number number) {
+            return number instanceof Long exact ? exact : (long) number.doubleValue();
         }
 
         boolean isValidAt(long epochSecond) {

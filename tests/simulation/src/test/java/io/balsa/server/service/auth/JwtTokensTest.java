@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Key;
@@ -96,13 +97,18 @@ class JwtTokensTest {
     }
 
     @Test
-    void aSignedTokenIsInvalidIfAnyClaimHasTheWrongType() throws Exception {
+    void aSignedTokenIsInvalidIfAClaimIsTooLargeOrOfTheWrongType() throws Exception {
         var server = members.alone(symmetric());
         root.enable(server);
         var keys = JwtKeys.of(JwtKeys.Method.HS256, SECRET.getBytes(UTF_8));
         var valid = Map.of("username", "root", "revision", 4, "nbf", 0, "exp", 4.5e9);
         assertThat(root.isAccepted(server, keys.sign(valid))).isTrue();
 
+        for (var name : List.of("nbf", "revision", "password_revision")) {
+            var claims = new HashMap<String, Object>(valid);
+            claims.put(name, BigInteger.TWO.pow(64).add(BigInteger.valueOf(4)));
+            assertThat(root.isAccepted(server, keys.sign(claims))).as("%s", claims).isFalse();
+        }
         for (var name : valid.keySet()) {
             for (var wrong : Arrays.asList(null, true, List.of(), Map.of(), "4")) {
                 var claims = new HashMap<String, Object>(valid);
