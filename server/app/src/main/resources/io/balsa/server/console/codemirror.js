@@ -1,7 +1,7 @@
 /** All that the console needs of CodeMirror. It is large, so import this module on demand. */
 import {defaultKeymap, history, historyKeymap} from './codemirror__commands.js';
 import {json} from './codemirror__json.js';
-import {StreamLanguage, syntaxHighlighting} from './codemirror__language.js';
+import {StreamLanguage, indentOnInput, syntaxHighlighting} from './codemirror__language.js';
 import {Compartment, EditorState} from './codemirror__state.js';
 import {toml} from './codemirror__toml.js';
 import {Decoration, EditorView, highlightSpecialChars, keymap, lineNumbers} from './codemirror__view.js';
@@ -59,9 +59,10 @@ export function createEditor(host, {label, text, onInput}) {
         parent: host.attachShadow({mode: 'open'}),
         doc: text,
         extensions: [
-            THEME, history(), lineNumbers(), highlightSpecialChars(), syntaxHighlighting(HIGHLIGHTER),
+            THEME, history(), indentOnInput(), lineNumbers(), highlightSpecialChars(), syntaxHighlighting(HIGHLIGHTER),
             keymap.of([...defaultKeymap, ...historyKeymap]), language.of([]), marks.of([]),
             EditorState.lineSeparator.of('\n'), // Keeps carriage returns.
+            EditorView.clipboardInputFilter.of(pasted => pasted.replaceAll('\r\n', '\n')),
             EditorView.lineWrapping,
             EditorView.domEventHandlers({beforeinput: typeOverSelection}),
             EditorView.contentAttributes.of({'aria-label': label}),

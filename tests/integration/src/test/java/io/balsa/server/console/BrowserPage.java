@@ -41,9 +41,11 @@ final class BrowserPage implements WebSocket.Listener {
                 ?? element.closest('label')?.textContent ?? '';
             const editors = () => [...window().querySelectorAll('.editor')]
                 .flatMap(host => host.shadowRoot?.querySelector('[role=textbox]') ?? []);
-            const fields = () => [...window().querySelectorAll('input, textarea, select'), ...editors()];
+            const fields = () => [...window().querySelectorAll('input, textarea, select')]
+                .concat(editors());
             const field = label => last(fields().filter(each => labelOf(each).trim() === label));
-            const text = () => [document.body, ...editors()].map(each => each.innerText).join('\\n');
+            const text = () => [document.body, ...editors()]
+                .map(each => each.innerText).join('\\n');
             """;
 
     private final WebSocket socket;

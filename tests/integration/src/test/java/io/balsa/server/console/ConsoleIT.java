@@ -309,16 +309,22 @@ class ConsoleIT {
     }
 
     @Test
-    void keepsCarriageReturnsAndControlCharactersOfAnEditedValue() throws Exception {
+    void keepsTheCarriageReturnsOfAValueButNotThoseOfPastedText() throws Exception {
         put("returns", "a\r\nb\rc\u200b\n");
         var page = open("keys?key=returns");
         page.press("Edit");
         page.await("field('Value')");
-        page.key("Enter");
+        page.evaluate(
+                """
+                const clipboardData = new DataTransfer();
+                clipboardData.setData('text/plain', 'from Windows\\r\\n');
+                field('Value').dispatchEvent(new ClipboardEvent('paste', {clipboardData}))\
+                """
+                        .transform("(() => {%s})()"::formatted));
         page.press("Save");
         page.await("named('Edit')");
 
-        assertThat(value("returns")).isEqualTo("\na\r\nb\rc\u200b\n");
+        assertThat(value("returns")).isEqualTo("from Windows\na\r\nb\rc\u200b\n");
     }
 
     @Test
