@@ -54,7 +54,7 @@ public final class LoopDisk implements AutoCloseable {
     public void freeze() throws IOException {
         if (!isFrozen) {
             isFrozen = true;
-            run("fsfreeze --freeze", mountPoint);
+            run("fsfreeze --freeze", mounted());
         }
     }
 
@@ -94,7 +94,7 @@ public final class LoopDisk implements AutoCloseable {
 
     /// Injects a file system error, upon which Linux remounts it read-only.
     void makeReadOnly() throws IOException {
-        var device = run("findmnt --noheadings --output SOURCE", mountPoint);
+        var device = run("findmnt --noheadings --output SOURCE", mounted());
         var name = device.substring(device.lastIndexOf('/') + 1);
         Files.writeString(Path.of("/sys/fs/ext4", name, "trigger_fs_error"), "a test\n");
     }
@@ -102,7 +102,7 @@ public final class LoopDisk implements AutoCloseable {
     /// Kills the member, and loses all that has not reached the device.
     public void cutPower(MemberProcess member) throws IOException, InterruptedException {
         member.pause();
-        ShellCommand.run(List.of("perl", "-e", SHUT_DOWN, "" + mountPoint));
+        ShellCommand.run(List.of("perl", "-e", SHUT_DOWN, "" + mounted()));
         thaw();
         member.kill();
         run("umount", mountPoint);
@@ -125,8 +125,14 @@ public final class LoopDisk implements AutoCloseable {
         Files.deleteIfExists(mountPoint.resolve("lost+found"));
     }
 
-    private Path ballast() {
-        return mountPoint.resolve("ballast");
+    /// Without a mount, a fault would hit the file system of the machine.
+    private Path mounted() throws IOException {
+        run("findmnt --mountpoint", mountPoint);
+        return mountPoint;
+    }
+
+    private Path ballast() throws IOException {
+        return mounted().resolve("ballast");
     }
 
     private static String run(String command, Path target) throws IOException {
