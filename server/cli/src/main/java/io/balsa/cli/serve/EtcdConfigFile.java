@@ -152,9 +152,10 @@ final class EtcdConfigFile {
     /// A duration is a number of nanoseconds, and YAML has more words for true and false than Go.
     private static String text(EtcdValueType type, JsonNode value) {
         var text = text(value);
+        var isInteger = value.canConvertToExactIntegral();
         return switch (type) {
-            case DURATION -> value.isNumber() ? value.asBigInteger() + "ns" : text;
-            case NUMBER, SIGNED -> value.isNumber() ? value.asBigInteger().toString() : text;
+            case DURATION -> isInteger ? value.asBigInteger() + "ns" : text;
+            case NUMBER, SIGNED -> isInteger ? value.asBigInteger().toString() : text;
             case SWITCH ->
                     text.replaceFirst("(?i)^(y|yes|on)$", "true")
                             .replaceFirst("(?i)^(n|no|off)$", "false");

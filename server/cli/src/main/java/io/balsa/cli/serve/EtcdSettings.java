@@ -23,6 +23,7 @@ import io.balsa.server.startup.etcd.EtcdDataDirectory;
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -420,10 +421,10 @@ final class EtcdSettings {
         try {
             // Go matches keys regardless of case.
             var config = OutputJson.parse(flags.takeText(ROTATION, "{}").toLowerCase(Locale.ROOT));
-            var size = config.path("maxsize").asLong();
+            var size = rotationLimit(config, "maxsize");
             put(Settings.LOG_FILE_BYTES, (size > 0 ? size : ROTATION_MEBIBYTES) << 20);
-            put(Settings.LOG_DAYS, config.path("maxage").asLong());
-            put(Settings.LOG_FILES, config.path("maxbackups").asLong());
+            put(Settings.LOG_DAYS, rotationLimit(config, "maxage"));
+            put(Settings.LOG_FILES, rotationLimit(config, "maxbackups"));
             if (config.path("compress").asBoolean()) {
                 notes.add("--%s: rotated files are not compressed".formatted(ROTATION));
             }
@@ -431,6 +432,15 @@ final class EtcdSettings {
             throw CommandLineFailure.usage(
                     "--%s is not valid JSON: %s".formatted(ROTATION, invalid.getOriginalMessage()));
         }
+    }
+
+    private static long rotationLimit(JsonNode config, String key) {
+        var value = config.path(key);
+        if (config.hasNonNull(key) && !value.canConvertToLong()) {
+            throw CommandLineFailure.usage(
+                    "%s in --%s must be an integer, not %s".formatted(key, ROTATION, value));
+        }
+        return value.asLong(0);
     }
 
     private void tracing() {

@@ -161,6 +161,23 @@ class EtcdFlagsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "quota-backend-bytes, 1.5, an integer",
+        "quota-backend-bytes, .nan, an integer",
+        "max-wals, .inf, an integer",
+        "raft-read-timeout, 1.5, a duration",
+        "raft-read-timeout, -.inf, a duration",
+    })
+    void rejectsANumberInAFileThatIsNoInteger(String key, String value, String expected)
+            throws IOException {
+        var arguments = "--config-file=" + file(key + ": " + value);
+
+        assertThatThrownBy(() -> flags(arguments))
+                .hasMessageStartingWith(key + " in ")
+                .hasMessageContaining("must be " + expected);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"nmae: a", "cert-file: c", "client-transport-security: {ca-file: c}"})
     void aKeyThatEtcdDoesNotReadIsAWarning(String content) throws IOException {
         var flags = flags("--config-file=" + file(content));

@@ -70,6 +70,18 @@ class EtcdSettingsTest {
         assertThat(config.get(Settings.LOG_FILES)).isEqualTo(3);
     }
 
+    @ParameterizedTest
+    @CsvSource({"maxsize, 0.5", "maxage, '\"week\"'", "maxbackups, [1]"})
+    void rejectsALimitOfLogRotationThatIsNoInteger(String key, String value) {
+        var arguments =
+                "--enable-log-rotation --log-outputs=a.log --log-rotation-config-json={\"%s\":%s}"
+                        .formatted(key, value);
+
+        assertThatThrownBy(() -> config(arguments))
+                .hasMessage(
+                        "%s in --log-rotation-config-json must be an integer, not %s", key, value);
+    }
+
     @Test
     void tracesOverGrpc() throws ConfigException {
         var config =
