@@ -35,7 +35,13 @@ final class JsonRequests {
             }
             return node;
         } catch (JacksonException e) {
-            throw new BadRequest("the body is not valid JSON: " + e.getOriginalMessage());
+            var at = e.getLocation();
+            var place =
+                    at == null
+                            ? ""
+                            : " at line %d, column %d".formatted(at.getLineNr(), at.getColumnNr());
+            throw new BadRequest(
+                    "the body is not valid JSON%s: %s".formatted(place, e.getOriginalMessage()));
         }
     }
 

@@ -84,6 +84,12 @@ class JsonRequestsTest {
         assertThatThrownBy(() -> command(text)).isInstanceOf(BadRequest.class);
     }
 
+    @Test
+    void saysWhereTheJsonIsInvalid() {
+        assertThatThrownBy(() -> command("{'Set':\n{'key'"))
+                .hasMessageContaining("line 2, column 7");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
