@@ -33,6 +33,7 @@ import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.grpc.CallErrorInterceptor;
 import io.balsa.server.service.backup.archive.Archive;
+import io.balsa.server.service.backup.archive.Keyring;
 import io.balsa.server.service.backup.restore.RestoredStore;
 import io.balsa.server.service.debug.DebugRequests.Diagnostics;
 import io.balsa.server.service.lifecycle.Intent;
@@ -126,6 +127,7 @@ public final class SimulatedServer implements FaultTarget {
     private Supplier<@Nullable ServerMetrics> metrics = () -> null;
     private @Nullable Tracing tracing;
     private Diagnostics diagnostics = Diagnostics.NONE;
+    private Keyring backupKeys = SimulatedObjectStore.KEYS;
     private @Nullable Incarnation incarnation;
     private int installedVersion;
     private int runningVersion;
@@ -192,6 +194,11 @@ public final class SimulatedServer implements FaultTarget {
     /// Serves these diagnostics from its next start on.
     public void diagnoseWith(Diagnostics source) {
         diagnostics = source;
+    }
+
+    /// Sets the content of its `backup.key_file`, from its next start on.
+    public void backUpWith(Keyring keys) {
+        backupKeys = keys;
     }
 
     // ---- Life cycle ----
@@ -524,9 +531,7 @@ public final class SimulatedServer implements FaultTarget {
                 process,
                 this::probeDisk,
                 new Archive(
-                        cluster.objectStore().connect(process, objectStoreRandom),
-                        SimulatedObjectStore.KEYS,
-                        ""),
+                        cluster.objectStore().connect(process, objectStoreRandom), backupKeys, ""),
                 token == null ? null : token::equals,
                 cluster.tuning(),
                 cluster.auditSinkOf(this),

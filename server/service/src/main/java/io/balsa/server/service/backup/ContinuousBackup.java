@@ -40,6 +40,7 @@ import java.util.function.LongFunction;
 /// - **Only committed state is uploaded.** So whatever a deposed leader still uploads is true.
 /// - **A change object is in the log before it is in the backup.** So any other is that of a copy
 ///   of the cluster, and this cluster leaves the timeline to it.
+/// - **A leader without a key adds nothing to an encrypted timeline.**
 /// - **Nothing counts as restorable before it has been read back.**
 /// - **No object is ever overwritten with other content**; see [ObjectName].
 public final class ContinuousBackup {

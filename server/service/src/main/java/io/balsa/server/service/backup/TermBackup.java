@@ -12,6 +12,7 @@ import io.balsa.server.service.backup.BackupCheck.PacedScan;
 import io.balsa.server.service.backup.BackupLog.View;
 import io.balsa.server.service.backup.ContinuousBackup.BackupSettings;
 import io.balsa.server.service.backup.ContinuousBackup.BackupStatus;
+import io.balsa.server.service.backup.archive.Timeline.Kind;
 import io.balsa.server.service.backup.format.BackupState;
 import io.balsa.server.service.request.FailureCauses;
 
@@ -200,6 +201,11 @@ final class TermBackup {
             publish();
         }
         var destination = backup.archive.keys().fingerprint(settings.get().location().url());
+        if (log.state().getDestination() != destination && wouldDropEncryption(log)) {
+            throw new IOException(
+                    "it is encrypted, but this member has no backup.key_file: set that, or use"
+                            + " another bucket or directory for a backup without encryption");
+        }
         log.update(state -> {
             if (state.getDestination() != destination) {
                 state.setDestination(destination).clearCheckpoint().clearOldest();
@@ -211,6 +217,16 @@ final class TermBackup {
             recordWhetherBehind();
         }
         return timeline;
+    }
+
+    /// Only the destination can tell, because several URLs may lead to it.
+    private boolean wouldDropEncryption(BackupLog log) throws IOException {
+        var name = log.state().getTimeline();
+        if (!backup.archive.keys().isEmpty() || name.isEmpty()) {
+            return false;
+        }
+        var objects = backup.archive.timeline(name);
+        return objects.endsEncrypted(Kind.CHECKPOINTS) || objects.endsEncrypted(Kind.CHANGES);
     }
 
     /// Also after a failure: if the destination is full, expiry makes room.

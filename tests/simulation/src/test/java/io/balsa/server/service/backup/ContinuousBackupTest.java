@@ -814,13 +814,94 @@ class ContinuousBackupTest {
     void acceptsNothingThatAnotherKeyHasWritten() {
         put(members.alone(BACKUP), "k", "v");
         advanceSeconds(6);
-        var other = new Keyring(List.of(Bytes.of("other")), Keyring.Cipher.NONE);
+        var other = keys("other");
 
         assertThatThrownBy(() ->
                         new Archive(objects, other, "")
                                 .reader()
                                 .read(new Latest(), Progress.IGNORED, point -> point))
                 .hasMessageContaining("is forged");
+    }
+
+    /// Whatever keys the leaders before it had, however it spells the URL, and whatever is left.
+    @ParameterizedTest
+    @CsvSource({
+        "a, backups, ''",
+        "none a, backups, ''",
+        "a b, backups, ''",
+        "a none, backups, ''",
+        "a, backups/, ''",
+        "a, backups, changes",
+        "a, backups, checkpoints",
+    })
+    void aLeaderWithoutAKeyAddsNothingToAnEncryptedTimeline(
+            String earlierKeys, String url, String damaged) {
+        var server = members.add(VirtualMembers.settings(1, 1, BACKUP));
+        for (var key : earlierKeys.split(" ", -1)) {
+            writeWith(keys(key), server);
+        }
+        namesIn(damaged).forEach(name -> damage(name, false));
+        var before = new TreeMap<>(objects.objects());
+
+        server.configure(VirtualMembers.settings(1, 1, Map.of("backup.url", url)));
+        writeWith(Keyring.NONE, server);
+
+        assertThat(objects.objects()).isEqualTo(before);
+        assertThat(status(server).span()).isNull();
+        assertThat(status(server).age()).isGreaterThan(Duration.ofSeconds(5));
+    }
+
+    @Test
+    void aKeyThatIsAddedToAnIdleClusterCountsAtOnce() {
+        var server = members.add(VirtualMembers.settings(1, 1, BACKUP));
+        writeWith(Keyring.NONE, server);
+        server.backUpWith(keys("a"));
+        members.restart(server);
+        advanceSeconds(12);
+        var before = new TreeMap<>(objects.objects());
+
+        writeWith(Keyring.NONE, server);
+
+        assertThat(objects.objects()).isEqualTo(before);
+    }
+
+    @Test
+    void catchesUpWhenTheKeyIsBack() throws IOException {
+        var server = members.alone(BACKUP);
+        advanceSeconds(6);
+        var revision = writeWith(Keyring.NONE, server);
+
+        writeWith(objects.archive("").keys(), server);
+
+        assertRestores(new Revision(revision), revision);
+    }
+
+    @Test
+    void anotherDestinationNeedsNoKey() {
+        var server = members.alone(BACKUP);
+        advanceSeconds(6);
+        server.configure(VirtualMembers.settings(1, 1, Map.of("backup.url", "plain")));
+        objects.objects().clear(); // All URLs lead to this store.
+
+        var revision = writeWith(Keyring.NONE, server);
+
+        assertThat(requireNonNull(status(server).span()).revision()).isEqualTo(revision);
+    }
+
+    private static Keyring keys(String key) {
+        return key.equals("none")
+                ? Keyring.NONE
+                : new Keyring(List.of(Bytes.of(key)), Keyring.Cipher.NONE);
+    }
+
+    /// Starts a cluster of one anew with these keys, and gives it time to upload a write.
+    private long writeWith(Keyring keys, SimulatedServer server) {
+        server.crash();
+        server.backUpWith(keys);
+        server.start();
+        var revision = put(members.leader(List.of(server)), "k", "v");
+        advanceSeconds(12);
+        return revision;
     }
 
     @Test

@@ -187,6 +187,18 @@ public record Timeline(ObjectStore store, Keyring keys, String name) {
         }
     }
 
+    /// Whether the last intact object of a kind is encrypted.
+    public boolean endsEncrypted(Kind kind) throws IOException {
+        for (var object : list(kind, 0, Long.MAX_VALUE).names.reversed()) {
+            try {
+                return open(kind, object).isEncrypted;
+            } catch (DamagedObjectException _) {
+                // The one before it tells.
+            }
+        }
+        return false;
+    }
+
     private List<ObjectName> versionsOf(Kind kind, ObjectName object) throws IOException {
         return store.list(path(kind, ""), object.key(), REPLACEMENTS_MAX).stream()
                 .filter(each -> each.startsWith(object.key()))
