@@ -420,7 +420,8 @@ public final class Settings {
                             BACKUP_LOCATION,
                             "Where the [continuous backup](backup.md) goes:"
                                     + " `s3://BUCKET/PATH`, or a directory.")
-                    .or("");
+                    .or("")
+                    .shared();
     public static final Setting<Duration> BACKUP_INTERVAL =
             row(
                             "backup.interval_secs",
@@ -434,10 +435,11 @@ public final class Settings {
                     .reloadable();
     public static final Setting<Path> BACKUP_KEY_FILE =
             row(
-                    "backup.key_file",
-                    PATH,
-                    "The age identity, or its key for writing,"
-                            + " that [encrypts](backup.md#encryption) the backup.");
+                            "backup.key_file",
+                            PATH,
+                            "The age identity, or its key for writing,"
+                                    + " that [encrypts](backup.md#encryption) the backup.")
+                    .shared();
     public static final Setting<String> RESTORE_FROM =
             row(
                             "restore.from",

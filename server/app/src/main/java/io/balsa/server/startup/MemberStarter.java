@@ -9,6 +9,7 @@ import io.balsa.server.api.etcd.WatchResponses;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.Settings;
 import io.balsa.server.process.BuildInfo;
+import io.balsa.server.service.backup.archive.Keyring;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.member.MemberEnvironment;
 
@@ -25,25 +26,33 @@ public record MemberStarter(ServerConfig config) {
         var setup = raftSetup(replica, raft);
         var member =
                 Member.start(setup, replica, WatchResponses::encode, config.member(), services);
-        member.health().describe(BuildInfo.VERSION, sharedSettings(config));
+        member.health().describe(BuildInfo.VERSION, sharedSettings(member, config));
         return member;
     }
 
     /// Applies what can be reloaded of `changed` to a member that this has started.
     public void reload(Member member, ServerConfig changed) {
         member.reload(changed.member());
-        member.health().describe(BuildInfo.VERSION, sharedSettings(changed));
+        member.health().describe(BuildInfo.VERSION, sharedSettings(member, changed));
     }
 
     /// The settings that members compare: those of the start, or of `latest` if they are
-    /// reloadable.
-    private Map<String, String> sharedSettings(ServerConfig latest) {
+    /// reloadable. Anybody can read a difference, so the backup's URL and key are hashed.
+    private Map<String, String> sharedSettings(Member member, ServerConfig latest) {
         var shared = new TreeMap<String, String>();
         for (var setting : Settings.all()) {
             if (setting.isShared()) {
                 shared.put(setting.key(), (setting.isReloadable() ? latest : config).text(setting));
             }
         }
+        var url = config.get(Settings.BACKUP_URL);
+        var backups = member.backups();
+        shared.put(
+                Settings.BACKUP_URL.key(),
+                url.isEmpty()
+                        ? "none"
+                        : "hash %08x".formatted((int) Keyring.NONE.fingerprint(url)));
+        shared.put(Settings.BACKUP_KEY_FILE.key(), backups == null ? "" : backups.keyHash());
         return shared;
     }
 

@@ -99,6 +99,12 @@ public final class ContinuousBackup {
         return settings.interval();
     }
 
+    /// Identifies the key that writes, without revealing it.
+    public String keyHash() {
+        var keys = archive.keys();
+        return keys.isEmpty() ? "none" : "hash %08x".formatted((int) keys.fingerprint(""));
+    }
+
     /// Null unless this member leads.
     public @Nullable BackupStatus status() {
         var current = term;

@@ -5,13 +5,17 @@ import static io.balsa.wire.v1.ClusterHealth.Status.UNAVAILABLE;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.function.Predicate.not;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.kv.store.model.Bytes;
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;
+import io.balsa.server.service.backup.archive.Keyring;
 import io.balsa.simulator.cluster.SimulatedObjectStore.Conditions;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.ClusterGrpc;
@@ -25,11 +29,14 @@ import io.balsa.wire.v1.ClusterHealthRequest;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 class ClusterHealthTest {
     private static final String VALUE = "x".repeat(10_000);
@@ -289,7 +296,44 @@ class ClusterHealthTest {
         settings.getLast().put("backup.url", "backups");
         var leader = members.startAll(settings).getFirst();
 
-        assertThat(summary(healthAfter(5, leader))).isEqualTo("DEGRADED 1, BACKUP_OVERDUE 0");
+        assertThat(summary(healthAfter(5, leader)))
+                .isEqualTo("DEGRADED 1, BACKUP_OVERDUE 0, MIXED_SETTINGS 0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', none", "other, hash", "BACKUPS, hash"})
+    void aFollowerWithAnotherBackupUrlIsReportedWithoutTheUrl(String url, String shown) {
+        var settings = VirtualMembers.settingsOfThree(Map.of("backup.url", "backups"));
+        settings.getLast().put("backup.url", url);
+        var leader = members.startAll(settings).getFirst();
+
+        assertThat(descriptions(healthAfter(5, leader)))
+                .singleElement(STRING)
+                .startsWith("Members differ in backup.url: ")
+                .containsPattern(shown + "( \\p{XDigit}{8})? on member 3")
+                .doesNotContain("backups", "other");
+    }
+
+    /// Only the first key writes.
+    @ParameterizedTest
+    @CsvSource({"'', none", "other, hash", "other writer, hash"})
+    void aFollowerWithAnotherBackupKeyIsReported(String keys, String shown) {
+        var servers = members.three(Map.of("backup.url", "backups"));
+
+        restartWithBackupKeys(servers.getLast(), keys);
+        assertThat(descriptions(healthAfter(5, servers.getFirst())))
+                .singleElement(STRING)
+                .startsWith("Members differ in backup.key_file: ")
+                .containsPattern(shown + "( \\p{XDigit}{8})? on member 3");
+
+        restartWithBackupKeys(servers.getLast(), "writer other");
+        assertThat(summary(healthAfter(5, servers.getFirst()))).isEqualTo("HEALTHY 1");
+    }
+
+    private void restartWithBackupKeys(SimulatedServer member, String keys) {
+        var writerKeys = Stream.of(keys.split(" ", -1)).filter(not(String::isEmpty)).map(Bytes::of);
+        member.backUpWith(new Keyring(writerKeys.toList(), Keyring.Cipher.NONE));
+        members.restart(member);
     }
 
     @Test
