@@ -21,6 +21,7 @@ final class ResourceUse {
     private final Map<String, List<Long>> samples = new TreeMap<>();
 
     void sample(MemberProcess member) throws IOException {
+        member.requireRunning();
         var process = Path.of("/proc", "" + member.pid());
         var name = " of member %d, process %d".formatted(member.id(), member.pid());
         for (var line : Files.readAllLines(process.resolve("status"))) {
