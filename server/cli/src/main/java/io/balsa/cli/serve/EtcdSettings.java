@@ -40,6 +40,7 @@ final class EtcdSettings {
     private static final String PEER_URL = "http://localhost:2380";
     private static final String ROTATION = "log-rotation-config-json";
     private static final long ROTATION_MEBIBYTES = 100;
+    private static final long ROTATION_MEBIBYTES_MAX = 1 << 20;
 
     private final Map<Setting<?>, Object> settings = new LinkedHashMap<>();
     private final Map<String, String> places = new HashMap<>();
@@ -421,7 +422,7 @@ final class EtcdSettings {
         try {
             // Go matches keys regardless of case.
             var config = OutputJson.parse(flags.takeText(ROTATION, "{}").toLowerCase(Locale.ROOT));
-            var size = rotationLimit(config, "maxsize");
+            var size = Math.min(rotationLimit(config, "maxsize"), ROTATION_MEBIBYTES_MAX);
             put(Settings.LOG_FILE_BYTES, (size > 0 ? size : ROTATION_MEBIBYTES) << 20);
             put(Settings.LOG_DAYS, rotationLimit(config, "maxage"));
             put(Settings.LOG_FILES, rotationLimit(config, "maxbackups"));

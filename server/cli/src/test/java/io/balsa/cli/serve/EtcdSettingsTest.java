@@ -70,6 +70,16 @@ class EtcdSettingsTest {
         assertThat(config.get(Settings.LOG_FILES)).isEqualTo(3);
     }
 
+    @Test
+    void aHugeSizeOfLogFilesDoesNotWrapAround() throws ConfigException {
+        var config =
+                config(
+                        "--enable-log-rotation --log-outputs=a.log --log-rotation-config-json="
+                                + "{\"maxsize\":17592186044417}");
+
+        assertThat(config.get(Settings.LOG_FILE_BYTES)).isEqualTo(1L << 40);
+    }
+
     @ParameterizedTest
     @CsvSource({"maxsize, 0.5", "maxage, '\"week\"'", "maxbackups, [1]"})
     void rejectsALimitOfLogRotationThatIsNoInteger(String key, String value) {
