@@ -18,6 +18,7 @@ import io.balsa.raft.model.DiskState;
 import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.runtime.Backoff;
 import io.balsa.raft.node.runtime.Lane;
+import io.balsa.raft.spi.DiskFullException;
 import io.balsa.server.service.compaction.CompactionLog;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.runtime.ServiceRuntime;
@@ -221,6 +222,7 @@ public final class UpkeepTask implements AutoCloseable {
         private long lastLiveBytes = Long.MAX_VALUE;
         private CompletableFuture<?> checkpoint = completedFuture(null);
         private long checkpointAt;
+        private long cleanAt;
 
         /// The part of the compactions' total that a checkpoint covers, or has been requested for.
         private long coveredBytes;
@@ -238,12 +240,16 @@ public final class UpkeepTask implements AutoCloseable {
             this.trigger = trigger;
             this.compactions = compactions;
             this.checkpointAt = now;
+            this.cleanAt = now;
         }
 
         /// Returns whether there is more to do.
         boolean advance(Statistics statistics, long now) {
             var isDiskShort = space.isFull() || space.freeBytes() < statistics.bytes() / 2;
             considerCheckpoint(statistics, isDiskShort, now);
+            if (now - cleanAt < 0) {
+                return false;
+            }
             var step = Math.ceilDiv(files.fileBytes(), STEPS_PER_FILE);
             var allowance = step + extraBytes(statistics);
             try {
@@ -254,6 +260,10 @@ public final class UpkeepTask implements AutoCloseable {
                         return !checkpoint.isDone();
                     }
                 }
+            } catch (DiskFullException full) {
+                LOG.warn("could not clean the revision files: {}", full.getMessage());
+                cleanAt = now + FAILURE_PAUSE_NANOS;
+                return false;
             } catch (IOException problem) {
                 LOG.warn(
                         "could not clean the revision files: {}. Retrying after the next snapshot",

@@ -3,6 +3,7 @@ package io.balsa.kv.store.files;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.StateHash;
 import io.balsa.kv.store.model.ValueAddress;
+import io.balsa.raft.spi.DiskFullException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
@@ -104,8 +106,12 @@ final class Cleaner {
         if (!all.isEmpty()
                 && all.getLast().name().first() < compacted
                 && !isSmall(all.getLast().bytes())) {
-            files.endTail();
-            files.sync();
+            try {
+                files.endTail();
+                files.sync();
+            } catch (DiskFullException _) {
+                // The other files make room, and the next plan has this one.
+            }
         }
         var inputs = new TreeMap<Long, Input>();
         for (var i = 0; i < all.size(); i++) {
@@ -157,7 +163,7 @@ final class Cleaner {
         var runBytes = 0L;
         for (var input : inputs) {
             if (input.file.isDamaged() && input.liveBytes > 0) {
-                addMerge(List.of(input), compacted);
+                merges.add(new Merge(List.of(input), compacted));
                 continue;
             }
             if (!input.isThin() && !isSmall(input.file.bytes())) {
@@ -178,35 +184,57 @@ final class Cleaner {
 
     private void endRun(List<Input> run, long compacted) {
         if (run.size() > 1 || (run.size() == 1 && run.getFirst().isThin())) {
-            addMerge(List.copyOf(run), compacted);
+            merges.add(new Merge(List.copyOf(run), compacted));
         }
         run.clear();
     }
 
-    private void addMerge(List<Input> inputs, long compacted) {
-        var first = inputs.getFirst().file.name().first();
-        merges.add(new Merge(inputs, new FileName(first, inputs.getLast().last, compacted)));
-    }
-
     /// Cleans until it has dropped about `bytesMax` bytes or finished a file. Returns false if
-    /// nothing was left to do.
+    /// nothing was left to do, or nothing fits on the disk.
     ///
-    /// @throws IOException if a file is damaged or the disk is full. The next plan tries again
+    /// @throws IOException if a file is damaged, which the next plan tries again, or if the disk is
+    ///   full
     boolean clean(long bytesMax) throws IOException {
+        if (!merges.isEmpty() && merges.getFirst().lacksSpace()) {
+            split();
+        }
         var merge = merges.peek();
-        if (merge == null) {
+        if (merge == null || merge.lacksSpace()) {
             return false;
         }
         var isOver = true;
         try {
             isOver = !merge.isValid() || merge.advance(bytesMax);
+        } catch (DiskFullException full) {
+            split();
+            if (merge.inputs.size() == 1) { // Otherwise go on before others take its space.
+                throw full;
+            }
         } finally {
             if (isOver) {
-                merges.remove().discardOutput();
+                merges.remove(merge);
+                merge.discardOutput();
             }
             countPending();
         }
         return true;
+    }
+
+    /// Replaces all merges by those of single files, the one with the least to copy first. A full
+    /// disk allows no checkpoint, so there may be no new plan until cleaning has freed space.
+    private void split() {
+        var singles = new ArrayList<Merge>();
+        for (var merge : merges) {
+            for (var input : merge.inputs) {
+                if (input.isThin() || input.file.isDamaged()) {
+                    singles.add(new Merge(List.of(input), merge.name.cleanedAt()));
+                }
+            }
+        }
+        singles.sort(Comparator.comparingLong(Merge::liveBytes));
+        merges.clear();
+        merges.addAll(singles);
+        countPending();
     }
 
     private void countPending() {
@@ -293,9 +321,19 @@ final class Cleaner {
         private int index;
         private @Nullable Copy copy;
 
-        Merge(List<Input> inputs, FileName name) {
+        Merge(List<Input> inputs, long compacted) {
+            var first = inputs.getFirst().file.name().first();
             this.inputs = inputs;
-            this.name = name;
+            this.name = new FileName(first, inputs.getLast().last, compacted);
+        }
+
+        long liveBytes() {
+            return inputs.stream().mapToLong(input -> input.liveBytes).sum();
+        }
+
+        /// Whether it has not begun, and would fail.
+        boolean lacksSpace() {
+            return output == null && liveBytes() > files.disk.freeBytes();
         }
 
         List<RevisionFile> inputFiles() {

@@ -177,10 +177,10 @@ public final class Upkeep implements Closeable {
     }
 
     /// Frees disk space: drops about `bytesMax` dead bytes from the files, and reads at most three
-    /// times that. Returns false if nothing was left to do.
+    /// times that. Returns false if nothing was left to do, or nothing fits on the disk.
     ///
-    /// @throws IOException if a file is damaged or the disk is full. Nothing is lost, and the next
-    ///   checkpoint tries again
+    /// @throws IOException if the disk is full, or a file is damaged. Nothing is lost: the next
+    ///   call tries again or, after damage, the next checkpoint
     public boolean clean(long bytesMax) throws IOException {
         var isMuchPinned = files.pins.retiredBytes() > pinnedBytesMin;
         files.pins.reclaim(isMuchPinned ? Math.max(pinnedBytesMin, freeBytes()) : Long.MAX_VALUE);
