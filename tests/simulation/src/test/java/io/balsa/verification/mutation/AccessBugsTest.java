@@ -94,8 +94,8 @@ class AccessBugsTest {
                 PlantedBug.inService(
                         "the signature of a token is not verified",
                         "auth/SimpleTokens",
-                        new Change(" || !isSigned(state, token)", ""),
-                        new Change("Long.parseLong(content.getId())", "1")),
+                        new Change(" || !keys(state).hasSigned(token)", ""),
+                        new Change("claims.get(ID)", "claims.getOrDefault(ID, \"1\")")),
                 NoResponseWithoutPermission.class);
     }
 
@@ -106,8 +106,9 @@ class AccessBugsTest {
                         "a malformed token causes an internal error",
                         "auth/SimpleTokens",
                         new Change(
-                                "!isSigned(state, token)",
-                                "JWT.decode(token) == null || !isSigned(state, token)")),
+                                "!keys(state).hasSigned(token)",
+                                "token.split(\"[.]\")[2] == null"
+                                        + " || !keys(state).hasSigned(token)")),
                 NoInternalErrors.class);
     }
 
