@@ -47,6 +47,8 @@ public interface Disk {
 
     /// Renames a file and replaces another one, atomically. Durable when this returns. The content
     /// must be durable before. Readers of the replaced file keep its old content.
+    ///
+    /// @throws io.balsa.raft.spi.DiskFullException when there is no space for the new name
     void rename(String from, String to) throws IOException;
 
     /// Deletes a file, if it exists. Durable when this returns. Readers that have it open can

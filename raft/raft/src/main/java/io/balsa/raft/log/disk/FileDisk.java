@@ -272,7 +272,11 @@ public final class FileDisk implements Disk {
 
     @Override
     public void rename(String from, String to) throws IOException {
-        Files.move(path(from), path(to), ATOMIC_MOVE);
+        try {
+            Files.move(path(from), path(to), ATOMIC_MOVE);
+        } catch (IOException failure) {
+            throw isFull(failure) ? full(to, 0) : failure;
+        }
         sync(directory);
     }
 
