@@ -69,6 +69,10 @@ public final class SegmentedLog implements LogStore {
     private final List<String> repairs;
     private final TermStarts terms;
     private @Nullable Throwable failure;
+    private @Nullable PartialWrite partial;
+
+    /// A write that a full disk has interrupted. To repeat all of it would waste the freed space.
+    private record PartialWrite(FrameContent whole, FrameContent left) {}
 
     private SegmentedLog(
             BallotFile ballots,
@@ -251,13 +255,14 @@ public final class SegmentedLog implements LogStore {
 
     /// Writes `content` in as few frames as possible.
     private void append(FrameContent content) throws IOException {
-        var left = content;
+        var left = partial != null && partial.whole.equals(content) ? partial.left : content;
         do {
             var frame = segments.reserve(left, terms.lastEntry());
             var offset = segments.last().end() + frame.entriesOffset();
             writer.write(segments.last(), frame);
             note(frame, offset);
             left = left.after(frame.entries().size());
+            partial = left.isEmpty() ? null : new PartialWrite(content, left);
         } while (!left.isEmpty());
     }
 

@@ -130,6 +130,37 @@ class SegmentedLogTest {
     }
 
     @Test
+    void retriesNeedNoMoreSpaceThanOneWrite() throws IOException {
+        var write = new LogWrite(null, 0, entries(1, 1, 50, 300));
+        var ample = new RecordingDisk();
+        try (var other = SegmentedLog.open(ample, SEGMENT_BYTES)) {
+            other.write(write);
+        }
+        for (var files = disk.list().size(); files < ample.list().size(); files++) {
+            disk.limitFiles(files);
+            assertThatThrownBy(() -> log.write(write)).isInstanceOf(DiskFullException.class);
+        }
+
+        disk.limitFiles(ample.list().size());
+        log.write(write);
+
+        assertHolds(write.entries());
+    }
+
+    /// The journal of a shared log does this.
+    @Test
+    void anotherWriteReplacesOneThatAFullDiskHasInterrupted() throws IOException {
+        disk.limitFiles(3);
+        assertThatThrownBy(() -> log.write(new LogWrite(null, 0, entries(1, 1, 50, 300))))
+                .isInstanceOf(DiskFullException.class);
+        disk.limitFiles(Integer.MAX_VALUE);
+
+        log.write(new LogWrite(null, 0, entries(1, 1, 50, 200)));
+
+        assertHolds(entries(1, 1, 50, 200));
+    }
+
+    @Test
     void rejectsEntriesThatLeaveAHoleOrGoBackInTerms() throws IOException {
         log.write(new LogWrite(null, 0, entries(5, 1, 1, 1)));
         disk.changes().clear();
