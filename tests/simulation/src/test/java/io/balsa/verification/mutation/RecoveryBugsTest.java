@@ -32,7 +32,9 @@ class RecoveryBugsTest {
                 PlantedBug.inService(
                         "any leader may replace the data of a member that starts",
                         "health/ReportTransport",
-                        new Change("else if (isAdmitted)", "else")));
+                        new Change(
+                                "var admits = filter;",
+                                "Predicate<PeerMessage> admits = _ -> true;")));
     }
 
     @Test

@@ -17,6 +17,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 
 /// The transport of one Raft node, which also carries health reports. It drops the node's messages
 /// until [#admit]. Thread-safe.
@@ -33,14 +35,18 @@ public final class ReportTransport implements PeerTransport {
 
     private volatile @Nullable PeerReports reports;
 
-    private volatile boolean isAdmitted;
+    private volatile @Nullable Predicate<PeerMessage> filter;
 
     public ReportTransport(PeerTransport transport) {
         this.transport = transport;
     }
 
-    public void admit() {
-        isAdmitted = true;
+    /// From now on, drops only the messages that `filter` refuses. The last of these is offered
+    /// again with its sender's next: it shows a leader what is missing, sooner than a timeout.
+    ///
+    /// @param filter must not block
+    public void admit(Predicate<PeerMessage> filter) {
+        this.filter = filter;
     }
 
     void deliverTo(PeerReports receiver) {
@@ -95,6 +101,9 @@ public final class ReportTransport implements PeerTransport {
 
     private final class ReportReceiver implements Receiver {
         private final Receiver node;
+        private final AtomicReference<@Nullable Refused> refused = new AtomicReference<>();
+
+        private record Refused(MemberId from, PeerMessage message) {}
 
         ReportReceiver(Receiver node) {
             this.node = node;
@@ -102,10 +111,23 @@ public final class ReportTransport implements PeerTransport {
 
         @Override
         public void onMessage(MemberId from, PeerMessage message) {
+            var admits = filter;
             if (message instanceof PeerMessage.Application(var content)) {
                 onReport(from, content);
-            } else if (isAdmitted) {
+            } else if (admits != null) {
+                var last = refused.getAndSet(null);
+                if (last != null && last.from.equals(from)) { // Not if that may be dead.
+                    offer(from, last.message, admits);
+                }
+                offer(from, message, admits);
+            }
+        }
+
+        private void offer(MemberId from, PeerMessage message, Predicate<PeerMessage> admits) {
+            if (admits.test(message)) {
                 node.onMessage(from, message);
+            } else {
+                refused.set(new Refused(from, message));
             }
         }
 

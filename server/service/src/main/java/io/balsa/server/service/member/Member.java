@@ -346,7 +346,7 @@ public final class Member implements AutoCloseable {
 
     /// Lets it vote and follow a leader. Until then, no other member can change its data.
     public void listenToPeers() {
-        transport.admit();
+        transport.admit(upkeep::admits);
     }
 
     /// Lets it campaign. A sole voter leads at once, without waiting for an election timeout.

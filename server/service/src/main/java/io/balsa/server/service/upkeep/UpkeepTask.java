@@ -12,13 +12,16 @@ import io.balsa.kv.store.files.Upkeep.Statistics;
 import io.balsa.kv.store.index.OrderedKeyValues;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.raft.Consistency;
+import io.balsa.raft.RaftState.LogState;
 import io.balsa.raft.member.Node;
 import io.balsa.raft.member.NodeTrigger;
 import io.balsa.raft.model.DiskState;
+import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.runtime.Backoff;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.spi.DiskFullException;
+import io.balsa.raft.spi.Entry;
 import io.balsa.server.service.compaction.CompactionLog;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.runtime.ServiceRuntime;
@@ -29,6 +32,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -58,6 +62,7 @@ public final class UpkeepTask implements AutoCloseable {
     private final DiskSpace space;
     private final CleaningSchedule cleaning;
     private final LogTrimming trimming;
+    private final Intake intake;
     private final ScrubSchedule scrubbing;
     private final Repair repair;
     private final LostKeys lostKeys;
@@ -96,6 +101,7 @@ public final class UpkeepTask implements AutoCloseable {
         this.space = new DiskSpace(files);
         this.cleaning = new CleaningSchedule(files, space, node.trigger(), compactions, syncAt);
         this.trimming = new LogTrimming(space, node.trigger());
+        this.intake = new Intake(space, syncAt);
         this.scrubbing = new ScrubSchedule(files, scrubIntervalNanos, syncAt);
         this.lostKeys = new LostKeys(files, store, syncAt);
         this.lane = runtime.lane("upkeep", this::run);
@@ -112,22 +118,36 @@ public final class UpkeepTask implements AutoCloseable {
         return measurement;
     }
 
+    /// Whether the member may take this message, or must drop it to keep space. Thread-safe.
+    public boolean admits(PeerMessage message) {
+        if (message instanceof PeerMessage.Protocol(var _, var entries)
+                && !entries.isEmpty()
+                && !intake.take(entries)) {
+            lane.wake();
+            return false;
+        }
+        return true;
+    }
+
     private void run() {
         try {
             var now = clock.nanoTime();
             var measurement = nextMeasurement;
             nextMeasurement = new CompletableFuture<>();
+            intake.countStored(store.state().log());
+            var unwrittenBytes = files.unwrittenBytes();
             var statistics = files.statistics();
             space.measure(statistics);
             measurement.complete(null);
             var isBusy = adjustReserve(statistics);
-            trimming.advance(statistics);
+            var isFreeing = trimming.advance(statistics);
             sync(statistics, now);
             isBusy |= repair.advance(statistics, now);
-            isBusy |= cleaning.advance(statistics, now);
+            isFreeing |= cleaning.advance(statistics, now);
+            intake.renew(unwrittenBytes, isFreeing, now);
             scrubbing.advance(statistics, now);
             lostKeys.advance(now);
-            idleRuns = isBusy ? 0 : idleRuns + 1;
+            idleRuns = isBusy || isFreeing ? 0 : idleRuns + 1;
             lane.wakeAt(clock.nanoTime() + PAUSE.nanos(idleRuns));
         } catch (RuntimeException | Error bug) {
             failure.complete(bug);
@@ -328,16 +348,99 @@ public final class UpkeepTask implements AutoCloseable {
             this.trigger = trigger;
         }
 
-        void advance(Statistics statistics) {
-            trimmedAtBytes = Math.min(trimmedAtBytes, statistics.bytes());
-            if (!space.isNearlyFull()
-                    || !trimming.isDone()
-                    || statistics.bytes()
-                            < trimmedAtBytes + space.reserveBytes() / RESERVE_DIVISOR) {
-                return;
+        /// Returns whether a snapshot for it is in progress.
+        boolean advance(Statistics statistics) {
+            var bytes = statistics.bytes();
+            trimmedAtBytes = Math.min(trimmedAtBytes, bytes);
+            if (space.isNearlyFull()
+                    && trimming.isDone()
+                    && bytes >= trimmedAtBytes + space.reserveBytes() / RESERVE_DIVISOR) {
+                trimmedAtBytes = bytes;
+                trimming = trigger.snapshot().thenAccept(last -> trigger.purge(last.index()));
             }
-            trimmedAtBytes = statistics.bytes();
-            trimming = trigger.snapshot().thenAccept(last -> trigger.purge(last.index()));
+            return !trimming.isDone();
+        }
+    }
+
+    /// Limits the entries that a follower takes to what its disk has room for.
+    ///
+    /// The leader had time to clean after each compaction, but a follower that catches up gets the
+    /// log without pauses. It could fill its disk before it has cleaned, and cleaning needs space
+    /// too. So the reserve is handed out in small portions, each once the last has been applied and
+    /// nothing more can be freed. The leader sends again what was dropped.
+    static final class Intake {
+        /// An entry takes space in the log and in the revision files, and more than its payload.
+        private static final int DISK_BYTES_PER_BYTE = 4;
+
+        private static final int PORTIONS_PER_RESERVE = 8;
+
+        /// What it waits for may need later entries: a delete, or the declaration of a lost value.
+        private static final long WAIT_NANOS_MAX = SECONDS.toNanos(5);
+
+        private final DiskSpace space;
+
+        // Totals of payload since the start. It takes entries until the first reaches the second.
+        private final AtomicLong takenBytes = new AtomicLong();
+        private volatile long allowedBytes;
+
+        /// Of the taken bytes, those that are known to be in the log and in the store.
+        private long storedBytes;
+
+        /// That many are stored once the log is durable and applied up to `markedIndex`.
+        private long markedBytes;
+
+        private long markedIndex;
+
+        /// When it last had room for entries.
+        private long openAt;
+
+        Intake(DiskSpace space, long now) {
+            this.openAt = now;
+            this.space = space;
+            this.allowedBytes = Math.max(spareBytes(0), portionBytes());
+        }
+
+        /// The last entries may exceed the allowance, so that any size passes. Thread-safe.
+        boolean take(List<Entry> entries) {
+            if (takenBytes.get() >= allowedBytes) {
+                return false;
+            }
+            var bytes = 0L;
+            for (var entry : entries) {
+                bytes += entry.payloadBytes();
+            }
+            takenBytes.addAndGet(bytes);
+            return true;
+        }
+
+        /// Call it before the space is measured, so that the measurement includes what it counts.
+        void countStored(LogState log) {
+            if (log.durableIndex() >= Math.min(markedIndex, log.last().index())
+                    && log.appliedIndex() >= Math.min(markedIndex, log.commitIndex())) {
+                storedBytes = markedBytes;
+                markedBytes = takenBytes.get();
+                markedIndex = log.last().index();
+            }
+        }
+
+        void renew(long unwrittenBytes, boolean isFreeing, long now) {
+            var taken = takenBytes.get();
+            var portion = taken + portionBytes();
+            var isDue = (!isFreeing && storedBytes == taken) || now - openAt >= WAIT_NANOS_MAX;
+            allowedBytes =
+                    Math.max(
+                            storedBytes + spareBytes(unwrittenBytes),
+                            isDue ? portion : Math.min(allowedBytes, portion));
+            openAt = allowedBytes > taken ? now : openAt;
+        }
+
+        private long portionBytes() {
+            return 1 + space.reserveBytes() / PORTIONS_PER_RESERVE;
+        }
+
+        private long spareBytes(long unwrittenBytes) {
+            return (space.freeBytes() - space.reserveBytes() - unwrittenBytes)
+                    / DISK_BYTES_PER_BYTE;
         }
     }
 

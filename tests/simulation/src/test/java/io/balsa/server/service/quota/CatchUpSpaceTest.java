@@ -13,6 +13,7 @@ import io.balsa.simulator.cluster.SimulatedServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -71,6 +72,46 @@ class CatchUpSpaceTest {
         members.await(follower::isUp);
         assertThat(follower.disk().list()).anyMatch(name -> name.endsWith(".damaged"));
         assertCatchesUp(follower, leader);
+    }
+
+    /// The others had time to clean after each compaction. The log arrives without such pauses.
+    @ParameterizedTest
+    @CsvSource({"3, 1", "3, 4", "8, 1", "12, 4"})
+    void aFollowerThatReturnsNearlyFullCleansWhileItReceivesTheLog(
+            int freeMebibytes, int compactions) throws IOException {
+        var servers = members.three(Map.of("internal.file_bytes", "1048576"));
+        var leader = members.leader(servers);
+        var follower = members.followers(servers).getFirst();
+        var client = new StoreClient(members, leader);
+        var revision = writeHistory(client, "old", 30_000_000);
+        var trigger = follower.running().member().node().trigger();
+        trigger.snapshot().thenAccept(last -> trigger.purge(last.index()));
+        members.advance(Duration.ofSeconds(5));
+        members.stop(follower);
+        for (var round = 0; round < compactions; round++) {
+            client.compact(revision);
+            revision = writeHistory(client, "new" + round, 15_000_000);
+        }
+        follower.disk().powerOn();
+        follower.storeDisk().delete("reserve");
+        follower.disk().limitCapacity(follower.disk().usedBytes() + (freeMebibytes << 20));
+
+        follower.start();
+
+        members.advance(Duration.ofSeconds(10));
+        assertThat(follower.state().appliedIndex()).isEqualTo(leader.state().appliedIndex());
+        assertThat(follower.running().member().upkeep().space().isFull()).isFalse();
+    }
+
+    /// A compaction leaves something of every file. Returns the last revision.
+    private static long writeHistory(StoreClient client, String prefix, int bytes) {
+        var value = "x".repeat(200_000);
+        var revision = 0L;
+        for (var i = 0; i < bytes / value.length(); i++) {
+            client.put(prefix + "-" + i, "cold");
+            revision = client.put("hot", value);
+        }
+        return revision;
     }
 
     private List<SimulatedServer> threeWithSmallDisks() {
