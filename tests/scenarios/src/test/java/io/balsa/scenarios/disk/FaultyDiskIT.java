@@ -1,10 +1,13 @@
 package io.balsa.scenarios.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.spi.DiskFullException;
 import io.balsa.scenarios.Cluster;
 import io.balsa.scenarios.MemberHttpClient;
 import io.balsa.scenarios.MemberProcess;
@@ -27,6 +30,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /// A leader whose disk hangs or is full is replaced, reports the fault, and rejoins when the disk
 /// recovers. Any full disk stops puts, but not deletes. Only a read-only file system makes a member
@@ -126,6 +130,27 @@ class FaultyDiskIT {
         cluster.put(leader, "key", "second");
         for (var member : cluster.members()) {
             cluster.awaitResponse(member, "/health", 200, "\"health\":\"true\"");
+        }
+    }
+
+    @Test
+    void aRenameWithoutRoomForTheNameReportsAFullDisk() throws IOException {
+        var directory = cluster.directory().resolve("names");
+        try (var loop = new LoopDisk(directory)) {
+            loop.create(16);
+            var disk = FileDisk.open(directory);
+            var names = IntStream.range(0, 100).mapToObj(Integer::toString).toList();
+            for (var name : names) {
+                Files.createFile(directory.resolve(name));
+            }
+            loop.takeTheLastByte();
+
+            assertThatExceptionOfType(DiskFullException.class)
+                    .isThrownBy(() -> {
+                        for (var name : names) {
+                            disk.rename(name, name + "x".repeat(200));
+                        }
+                    });
         }
     }
 
