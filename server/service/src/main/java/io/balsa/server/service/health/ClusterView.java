@@ -95,6 +95,21 @@ record ClusterView(
         return isQuorumOfOthers(id -> report(id).getAppliedIndex() > state.appliedIndex());
     }
 
+    /// The size of the leader's revision files, if this member's are superseded: a quorum of at
+    /// least two others has applied more, and knows of no damage. Otherwise `Long.MAX_VALUE`.
+    long supersedingBytes() {
+        Predicate<MemberId> hasAll =
+                id ->
+                        report(id).getAppliedIndex() > state.appliedIndex()
+                                && report(id).getDamagedFiles() == 0;
+        var leader = state.leader();
+        var isSuperseded =
+                isQuorumOfOthers(hasAll) && reports.keySet().stream().filter(hasAll).count() >= 2;
+        return isSuperseded && leader != null && hasAll.test(leader)
+                ? report(leader).getFilesBytes()
+                : Long.MAX_VALUE;
+    }
+
     private boolean isQuorumOfOthers(Predicate<MemberId> counts) {
         return state.membership().isQuorum(id -> !id.equals(state.member()) && counts.test(id));
     }

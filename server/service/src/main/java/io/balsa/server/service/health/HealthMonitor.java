@@ -45,7 +45,8 @@ import java.util.function.Supplier;
 /// assesses the reports that reach it, and names itself as the source.
 ///
 /// Nothing here is persisted. The leader's autopilot acts on the same [ClusterView], but only the
-/// Raft core decides whether a change is safe, so a wrong view endangers no data.
+/// Raft core decides whether a change is safe, so a wrong view endangers no quorum. Only
+/// [ClusterView#supersedingBytes] lets a member delete data.
 public final class HealthMonitor {
     private static final long POLL_NANOS = MILLISECONDS.toNanos(250);
     private static final int POLLS_PER_REPORT = 4;
@@ -70,7 +71,6 @@ public final class HealthMonitor {
     private volatile Supplier<Map<String, Instant>> certificates = Map::of;
     private volatile Map<String, Double> samples = Map.of();
     private volatile StoreUsage usage = StoreUsage.EMPTY;
-    private volatile int damagedFiles;
     private volatile long fsyncP99Micros;
     private volatile long fsyncTotalMicros;
     private volatile String whyNoLeader = "";
@@ -236,6 +236,7 @@ public final class HealthMonitor {
             measureStore();
         }
         aside.poll(() -> view(state), POLL_NANOS);
+        upkeep.onOthers(upkeep.space().isFull() ? view(state).supersedingBytes() : Long.MAX_VALUE);
         var view = state.member().equals(state.leader()) ? view(state) : null;
         var verdict = view == null ? null : assess(view);
         streaks = view == null ? Map.of() : view.nextStreaks(POLL_NANOS);
@@ -267,7 +268,6 @@ public final class HealthMonitor {
     }
 
     private void measureStore() {
-        damagedFiles = upkeep.statistics().damaged().size();
         if (!isMeasuring) {
             isMeasuring = true;
             var _ =
@@ -278,6 +278,7 @@ public final class HealthMonitor {
     }
 
     private HealthReport.Builder report(RaftState state) {
+        var files = upkeep.statistics();
         var report =
                 description.toBuilder()
                         .setSentUnixMs(runtime.wallClock().millis())
@@ -291,7 +292,8 @@ public final class HealthMonitor {
                         .addAllDroppedEntries(droppedEntries)
                         .setWaitsForValue(store.isWaitingForValue())
                         .setLostKeys(upkeep.lostKeys())
-                        .setDamagedFiles(damagedFiles);
+                        .setDamagedFiles(files.damaged().size())
+                        .setFilesBytes(files.bytes());
         store.divergedFrom().forEach(other -> report.addDivergedFrom(other.value()));
         if (upkeep.space().isNearlyFull()) {
             report.setDiskFreeBytes(upkeep.space().freeBytes());

@@ -112,6 +112,17 @@ public final class DiskSpace {
         }
     }
 
+    /// Whether `spareBytes` and the reserve would be left if `bytes` replaced all revision files.
+    boolean couldHold(long bytes, long spareBytes) {
+        try {
+            return bytes != Long.MAX_VALUE
+                    && bytes + spareBytes + reserveBytes()
+                            < sum(files.freeBytes(), files.directoryBytes());
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
     long reserveBytes() {
         return Math.min(RESERVED_FILES * files.fileBytes(), capacityBytes / RESERVE_DIVISOR);
     }

@@ -50,6 +50,9 @@ public final class UpkeepTask implements AutoCloseable {
     private static final Backoff PAUSE = new Backoff(MILLISECONDS.toNanos(50), SECONDS.toNanos(1));
     private static final long FAILURE_PAUSE_NANOS = SECONDS.toNanos(5);
 
+    /// Each request makes the leader take a snapshot.
+    private static final long FETCH_PAUSE_NANOS = SECONDS.toNanos(10);
+
     /// A disk that hangs must not prevent a shutdown.
     private static final long CLOSE_TIMEOUT_NANOS = SECONDS.toNanos(10);
 
@@ -58,6 +61,7 @@ public final class UpkeepTask implements AutoCloseable {
 
     private final Upkeep files;
     private final ReplicatedStore store;
+    private final Node<?> node;
     private final Scheduler clock;
     private final DiskSpace space;
     private final CleaningSchedule cleaning;
@@ -70,9 +74,11 @@ public final class UpkeepTask implements AutoCloseable {
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
     private volatile CompletableFuture<Void> nextMeasurement = new CompletableFuture<>();
+    private volatile long supersedingBytes = Long.MAX_VALUE;
 
     // Confined to the lane.
     private int idleRuns;
+    private long fetchAt;
     private long syncAt;
 
     /// How far the scrub and the repairs have come.
@@ -96,8 +102,10 @@ public final class UpkeepTask implements AutoCloseable {
             ServiceRuntime runtime) {
         this.files = files;
         this.store = store;
+        this.node = node;
         this.clock = runtime.scheduler();
         this.syncAt = clock.nanoTime();
+        this.fetchAt = syncAt;
         this.space = new DiskSpace(files);
         this.cleaning = new CleaningSchedule(files, space, node.trigger(), compactions, syncAt);
         this.trimming = new LogTrimming(space, node.trigger());
@@ -129,6 +137,12 @@ public final class UpkeepTask implements AutoCloseable {
         return true;
     }
 
+    /// Tells the size of the leader's files while the others have applied more than this member,
+    /// and could replace all its files; otherwise `Long.MAX_VALUE`. Thread-safe.
+    public void onOthers(long supersedingBytes) {
+        this.supersedingBytes = supersedingBytes;
+    }
+
     private void run() {
         try {
             var now = clock.nanoTime();
@@ -145,6 +159,7 @@ public final class UpkeepTask implements AutoCloseable {
             isBusy |= repair.advance(statistics, now);
             isFreeing |= cleaning.advance(statistics, now);
             intake.renew(unwrittenBytes, isFreeing, now);
+            fetchIfLeftBehind(now);
             scrubbing.advance(statistics, now);
             lostKeys.advance(now);
             idleRuns = isBusy || isFreeing ? 0 : idleRuns + 1;
@@ -157,6 +172,19 @@ public final class UpkeepTask implements AutoCloseable {
     private boolean adjustReserve(Statistics statistics) {
         return space.adjustReserve(
                 statistics, store.state().disk() == DiskState.FULL, cleaning.hasWork(statistics));
+    }
+
+    /// A full member cannot store a compaction. But the others go on without it if they are a
+    /// quorum, and once they have cleaned their files, those may fit in place of its own.
+    private void fetchIfLeftBehind(long now) {
+        // Unwritten entries go to the log, and then to the files, before a snapshot is restored.
+        var pendingBytes = 2 * node.unwrittenBytes() + files.unwrittenBytes();
+        var isLeftBehind = space.couldHold(supersedingBytes, pendingBytes);
+        files.setLeftBehind(isLeftBehind);
+        if (isLeftBehind && store.state().disk() == DiskState.FULL && now - fetchAt >= 0) {
+            fetchAt = now + FETCH_PAUSE_NANOS;
+            node.trigger().fetchSnapshot();
+        }
     }
 
     private void sync(Statistics statistics, long now) {

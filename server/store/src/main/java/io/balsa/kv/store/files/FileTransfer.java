@@ -18,11 +18,13 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Sends revision files to other members, and receives those of a snapshot.
 ///
@@ -38,6 +40,9 @@ import java.util.Set;
 /// own, which come first, and *discards* each own file once durable ones cover it. A discarded file
 /// stays in the list as a missing one, so it is repaired like any other if no snapshot follows. The
 /// files that a member has kept after losing its checkpoint or its log make room in the same way.
+///
+/// A full member has no room even for one file. It discards a few early, but only while it is [left
+/// behind][Upkeep#setLeftBehind], so at least two others have applied their content.
 final class FileTransfer implements StateFiles {
     private static final long UNSYNCED_BYTES_MAX = 4 << 20;
 
@@ -48,8 +53,13 @@ final class FileTransfer implements StateFiles {
     /// entries that follow the snapshot.
     private static final int SPARE_FILES = 8;
 
+    /// Room for one received file, a log segment, and the revisions that wait in memory.
+    private static final int EARLY_FILES = 3;
+
     private final RevisionFiles files;
     private final Disk disk;
+
+    volatile boolean isLeftBehind;
 
     /// The last for which unnecessary files were deleted. Guarded by the directory lock.
     private Checkpoint tidied = Checkpoint.NONE;
@@ -148,8 +158,8 @@ final class FileTransfer implements StateFiles {
                     lacking.put(file, name);
                 }
             }
-            if (discards && !lacking.isEmpty()) { // A crash may have interrupted it.
-                discardCovered(List.copyOf(names.values()));
+            if (discards && (isLeftBehind || !lacking.isEmpty())) {
+                discardCovered(List.copyOf(names.values())); // A crash may have interrupted it.
             }
         }
         for (var name : FileName.list(disk, RECEIVING)) {
@@ -157,8 +167,11 @@ final class FileTransfer implements StateFiles {
                 disk.delete(name.with(RECEIVING));
             }
         }
-        return new Receiver(
-                lacking, discards ? List.copyOf(names.values()) : List.of(), lastOnDisk);
+        var replacing = discards ? List.copyOf(names.values()) : List.<FileName>of();
+        if (discards && isLeftBehind && disk.freeBytes() < files.fileBytes) {
+            discardEarly(replacing, lacking.values());
+        }
+        return new Receiver(lacking, replacing, lastOnDisk);
     }
 
     /// Includes the files that are not in use.
@@ -191,26 +204,47 @@ final class FileTransfer implements StateFiles {
         var isCleanedFurther = offered.values().stream().anyMatch(it -> it.cleanedAt() > compacted);
         return lackingBytes + SPARE_FILES * files.fileBytes > disk.freeBytes()
                 && (lastOnDisk > files.lastRevision()
-                        || (behindBytes > files.fileBytes && isCleanedFurther));
+                        || (isCleanedFurther && (behindBytes > files.fileBytes || isLeftBehind)));
     }
 
-    /// Deletes the files that the received ones of `offered` cover: this member's own, kept ones,
-    /// and those of earlier offers. Requires the directory lock.
+    /// Deletes the files that the received ones of `offered` cover. Requires the directory lock.
     private void discardCovered(List<FileName> offered) throws IOException {
-        var all = FileName.list(disk, RECEIVED);
-        var received = all.stream().filter(offered::contains).toList();
-        for (var name : all) {
-            if (!received.contains(name) && name.isCoveredBy(received)) {
+        var received = FileName.list(disk, RECEIVED).stream().filter(offered::contains).toList();
+        discard(offered, name -> name.isCoveredBy(received));
+    }
+
+    /// Makes room with files that the transfer would discard later. The others may lack what this
+    /// member has kept beyond the revision that it has applied.
+    private void discardEarly(List<FileName> offered, Collection<FileName> lacking)
+            throws IOException {
+        synchronized (files.directoryLock) {
+            var expected = new HashSet<>(FileName.list(disk, RECEIVED));
+            expected.addAll(lacking);
+            var replacing = offered.stream().filter(expected::contains).toList();
+            discard(
+                    offered,
+                    name ->
+                            name.last() <= files.lastRevision()
+                                    && name.isCoveredBy(replacing)
+                                    && disk.freeBytes() < EARLY_FILES * files.fileBytes);
+        }
+    }
+
+    /// Deletes files that are `replaced`: those of earlier offers, kept ones, and this member's
+    /// own.
+    private void discard(List<FileName> offered, Predicate<FileName> replaced) throws IOException {
+        for (var name : FileName.list(disk, RECEIVED)) {
+            if (!offered.contains(name) && replaced.test(name)) {
                 disk.delete(name.with(RECEIVED));
             }
         }
         for (var name : FileName.list(disk, KEPT)) {
-            if (name.isCoveredBy(received)) {
+            if (replaced.test(name)) {
                 disk.delete(name.with(KEPT));
             }
         }
         for (var file : files.list()) {
-            if (file.content() != null && file.name().isCoveredBy(received)) {
+            if (file.content() != null && replaced.test(file.name())) {
                 files.replace(List.of(file), List.of(RevisionFile.missing(file.name())));
                 file.close(); // Its readers fail, because an open file would keep its space.
                 disk.delete(file.name().toString());

@@ -53,7 +53,7 @@ import java.util.stream.Stream;
 ///
 /// After a crash, the files are cut back to the checkpoint ([Recovery]), and the log replays the
 /// rest. A file is replaced by renaming its durable successor and then deleting it, so a crash in
-/// between leaves an overlap.
+/// between leaves an overlap. Only a [FileTransfer] to a full disk may leave a missing file.
 public final class RevisionFiles implements ValueSource, Closeable {
     private static final int BATCH_CHANGES = 1_024;
 

@@ -109,6 +109,19 @@ public final class Upkeep implements Closeable {
         return files.disk.freeBytes();
     }
 
+    /// The size of all files in the directory, including those that are not in use.
+    public long directoryBytes() throws IOException {
+        synchronized (files.directoryLock) {
+            var bytes = 0L;
+            for (var name : files.disk.list()) {
+                try (var file = files.disk.open(name)) {
+                    bytes += file.size();
+                }
+            }
+            return bytes;
+        }
+    }
+
     /// The file that holds space on the same disk.
     public Reserve reserve() {
         return new Reserve(files.disk);
@@ -117,6 +130,13 @@ public final class Upkeep implements Closeable {
     /// The files, for transfers between members.
     public StateFiles transfers() {
         return transfer;
+    }
+
+    /// Says whether this member lacks space, while a quorum of others has applied more, and has
+    /// files that are intact and would fit. A transfer may then delete files before they are
+    /// replaced. Thread-safe.
+    public void setLeftBehind(boolean isLeftBehind) {
+        transfer.isLeftBehind = isLeftBehind;
     }
 
     /// Called on any thread once a checkpoint is durable or has been restored.
