@@ -85,7 +85,7 @@ class CatchUpSpaceTest {
         var client = new StoreClient(members, leader);
         var revision = writeHistory(client, "old", 30_000_000);
         var trigger = follower.running().member().node().trigger();
-        trigger.snapshot().thenAccept(last -> trigger.purge(last.index()));
+        var _ = trigger.snapshot().thenAccept(last -> trigger.purge(last.index()));
         members.advance(Duration.ofSeconds(5));
         members.stop(follower);
         for (var round = 0; round < compactions; round++) {
