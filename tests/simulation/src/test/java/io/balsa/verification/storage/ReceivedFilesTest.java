@@ -231,6 +231,22 @@ class ReceivedFilesTest {
         assertThat(replica.disk.list()).containsAll(later);
     }
 
+    /// What the others have applied says nothing about the revisions beyond this member's.
+    @ParameterizedTest
+    @CsvSource({"checkpoint", "log"})
+    void aFullMemberDeletesNoKeptFileBeforeItIsReplaced(String lost) throws Exception {
+        var replica = afterLosing(lost, 0);
+        var later = replica.disk.list().stream().filter(name -> lastRevisionOf(name) > 6).toList();
+        replica.store.upkeep().setLeftBehind(true);
+
+        var leader = rewriting(41).store.files();
+        try (var outgoing = leader.open(EntryId.NONE, InputStream.nullInputStream())) {
+            replica.store.files().receive(outgoing.files()).close();
+        }
+
+        assertThat(replica.disk.list()).containsAll(later);
+    }
+
     /// The disk has little more space than a transfer without a failure needs.
     ///
     /// @param moreBytes for the one file that ends after the checkpoint: if the restart can use it,

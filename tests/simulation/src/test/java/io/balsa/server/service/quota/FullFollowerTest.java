@@ -1,11 +1,16 @@
 package io.balsa.server.service.quota;
 
+import static io.balsa.simulator.cluster.SimulatedCluster.peerAddress;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.model.DiskState;
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.simulator.cluster.SimulatedServer;
+import io.balsa.wire.v1.AddLearnerRequest;
+import io.balsa.wire.v1.AdminServiceGrpc;
+import io.balsa.wire.v1.MemberAddress;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -80,30 +85,56 @@ class FullFollowerTest {
         assertThat(filesOf(full.follower)).isEqualTo(files);
     }
 
+    /// One voter is a quorum, but only one copy.
+    @Test
+    void theLearnerOfASingleVoterDeletesNothing() throws IOException {
+        var settings = settings(64 << 10);
+        var leader = members.alone(settings);
+        var learner = members.start(VirtualMembers.settings(2, 1, settings));
+        var address = MemberAddress.newBuilder().setId(2).setPeerAddress(peerAddress(2));
+        var _ =
+                AdminServiceGrpc.newBlockingStub(members.channel(leader))
+                        .addLearner(AddLearnerRequest.newBuilder().setMember(address).build());
+        var full = fill(leader, learner, leader, "a");
+        var files = filesOf(learner);
+
+        full.client.compact(full.revision);
+        members.advance(AMPLE);
+
+        assertThat(filesOf(learner)).isEqualTo(files);
+    }
+
     private record Full(
             SimulatedServer follower, SimulatedServer other, StoreClient client, long revision) {}
 
-    /// A compaction leaves the cold values, which are in every file.
+    private static Map<String, String> settings(int retainedBytes) {
+        return Map.of(
+                "internal.file_bytes", "65536",
+                "snapshot.bytes_max", "262144",
+                "raft.max_payload_entries", "20",
+                "internal.in_flight_messages_max", "4",
+                "internal.log_retention_bytes", "" + retainedBytes);
+    }
+
     private Full fill(int retainedBytes, String cold) {
-        var servers =
-                members.three(
-                        Map.of(
-                                "internal.file_bytes", "65536",
-                                "snapshot.bytes_max", "262144",
-                                "raft.max_payload_entries", "20",
-                                "internal.in_flight_messages_max", "4",
-                                "internal.log_retention_bytes", "" + retainedBytes));
-        var client = new StoreClient(members, members.leader(servers));
+        var servers = members.three(settings(retainedBytes));
         var followers = members.followers(servers);
-        followers.getFirst().disk().limitCapacity(DISK_BYTES);
+        return fill(members.leader(servers), followers.getFirst(), followers.getLast(), cold);
+    }
+
+    /// A compaction leaves the cold values, which are in every file.
+    private Full fill(
+            SimulatedServer leader, SimulatedServer follower, SimulatedServer other, String cold) {
+        var client = new StoreClient(members, leader);
+        follower.disk().limitCapacity(DISK_BYTES);
         var revision = 0L;
         for (var i = 0; i < ROUNDS; i++) {
             client.put("cold-" + i, cold);
             revision = client.put("hot", "x".repeat(10_000));
             members.advance(Duration.ofMillis(50));
         }
-        assertThat(followers.getFirst().state().disk()).isEqualTo(DiskState.FULL);
-        return new Full(followers.getFirst(), followers.getLast(), client, revision);
+        assertThat(follower.state().disk()).isEqualTo(DiskState.FULL);
+        return new Full(follower, other, client, revision);
     }
 
     private void assertRecovers(Full full) {
