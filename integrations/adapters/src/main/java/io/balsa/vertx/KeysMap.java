@@ -3,7 +3,9 @@ package io.balsa.vertx;
 import io.balsa.client.AsyncKeys;
 import io.balsa.client.AsyncLeases;
 import io.balsa.client.Bytes;
+import io.balsa.client.CallFailure;
 import io.balsa.client.Condition;
+import io.balsa.client.FailureReason;
 import io.balsa.client.KeyRange;
 import io.balsa.client.KeyValue;
 import io.balsa.client.KvResponse;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 
 /// A Vert.x map that stores each entry as a key.
 ///
@@ -65,10 +68,29 @@ record KeysMap<K, V>(AsyncKeys keys, AsyncLeases leases, Bytes prefix) {
         if (millis == 0) {
             return keys.commit(transaction.apply(Operation.put(name, bytes, 0)));
         }
-        return leases.grant(Duration.ofMillis(millis))
+        return withLease(
+                Duration.ofMillis(millis),
+                lease ->
+                        keys.commit(transaction.apply(Operation.put(name, bytes, lease)))
+                                .whenComplete((done, failure) -> revokeAfter(millis, lease)));
+    }
+
+    /// Repeats the write with a lease of twice the TTL if the lease has expired before it.
+    private CompletableFuture<KvResponse.Committed> withLease(
+            Duration ttl, LongFunction<CompletableFuture<KvResponse.Committed>> write) {
+        return leases.grant(ttl)
                 .thenCompose(lease ->
-                        keys.commit(transaction.apply(Operation.put(name, bytes, lease.id())))
-                                .whenComplete((done, failure) -> revokeAfter(millis, lease.id())));
+                        write.apply(lease.id())
+                                .exceptionallyCompose(failure ->
+                                        isLeaseMissing(failure)
+                                                ? withLease(lease.ttl().multipliedBy(2), write)
+                                                : CompletableFuture.failedFuture(failure)));
+    }
+
+    private static boolean isLeaseMissing(Throwable thrown) {
+        return thrown.getCause() instanceof CallFailure failure
+                && failure.reason() == FailureReason.NOT_FOUND
+                && !failure.mayHaveBeenApplied();
     }
 
     /// The cluster may grant a longer TTL than requested, so this process revokes the lease on

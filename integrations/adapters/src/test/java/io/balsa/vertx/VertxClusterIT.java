@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.client.BalsaClient;
 import io.balsa.client.Bytes;
+import io.balsa.client.Condition;
 import io.balsa.client.KeyRange;
 import io.balsa.embedded.EmbeddedMember;
 import io.balsa.embedded.MemberOptions;
@@ -19,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /// What Vert.x's own tests leave out.
 class VertxClusterIT {
@@ -96,6 +99,29 @@ class VertxClusterIT {
             var left = member.client().keys().range(KeyRange.startingWith(CLUSTER));
             assertThat(left.origin().revision()).isGreaterThan(1);
             assertThat(left.count()).isZero();
+        }
+    }
+
+    @Test
+    void anEntryIsWrittenAlthoughItsLeaseEndsBeforeTheWrite(@TempDir Path directory)
+            throws Exception {
+        try (var member = start(directory);
+                var other = BalsaClient.of(member.endpoint().orElseThrow())) {
+            var client = member.client();
+            var map = new KeysMap<String, String>(client.asyncKeys(), client.asyncLeases(), "m/");
+            var attempts = new AtomicInteger();
+            Function<Bytes, Condition[]> endsTheFirstLease =
+                    key -> {
+                        if (attempts.incrementAndGet() == 1) {
+                            other.leases().list().forEach(other.leases()::revoke);
+                        }
+                        return KeysMap.ifAbsent(key);
+                    };
+
+            var isWritten = map.put("pears", "1", 600_000, endsTheFirstLease);
+
+            assertThat(isWritten.get(60, SECONDS)).isTrue();
+            assertThat(map.get("pears").get(60, SECONDS)).isEqualTo("1");
         }
     }
 
