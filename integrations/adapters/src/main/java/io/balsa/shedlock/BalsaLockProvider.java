@@ -8,6 +8,7 @@ import io.balsa.client.CallFailure;
 import io.balsa.client.Condition;
 import io.balsa.client.Condition.Attribute;
 import io.balsa.client.Condition.Relation;
+import io.balsa.client.FailureReason;
 import io.balsa.client.KeyRange;
 import io.balsa.client.LeaseStatus;
 import io.balsa.client.Operation;
@@ -124,14 +125,7 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
 
         private void release() {
             var left = Duration.between(ClockProvider.now(), lockConfiguration.getUnlockTime());
-            var wasHeld =
-                    left.toMillis() > 0
-                            ? keepFor(left)
-                            : client.keys()
-                                    .commit(
-                                            Transaction.when(isHeld())
-                                                    .then(Operation.delete(KeyRange.of(key))))
-                                    .succeeded();
+            var wasHeld = left.toMillis() > 0 ? keepFor(left) : delete();
             revoke(lease);
             if (!wasHeld) {
                 LOG.log(
@@ -146,7 +140,19 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
         private boolean keepFor(Duration time) {
             var rest = client.leases().grant(time);
             revokeAfter(time, rest.id());
-            return write(key, isHeld(), rest, time).isPresent();
+            try {
+                return write(key, isHeld(), rest, time).isPresent();
+            } catch (CallFailure failure) {
+                if (failure.reason() == FailureReason.NOT_FOUND) {
+                    return delete(); // The time was over before the write.
+                }
+                throw failure;
+            }
+        }
+
+        private boolean delete() {
+            var delete = Operation.delete(KeyRange.of(key));
+            return client.keys().commit(Transaction.when(isHeld()).then(delete)).succeeded();
         }
 
         @Override

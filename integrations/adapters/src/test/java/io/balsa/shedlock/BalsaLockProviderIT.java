@@ -15,7 +15,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.time.Clock;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -75,6 +77,21 @@ class BalsaLockProviderIT {
         }
 
         awaitRelease("a");
+    }
+
+    /// What is left of `lockAtLeastFor` may be shorter than a write takes.
+    @Test
+    void aLockIsReleasedJustBeforeItsLeastTimeIsOver() {
+        ClockProvider.setClock(Clock.fixed(ClockProvider.now(), ZoneOffset.UTC));
+        try {
+            for (var i = 0; i < 100; i++) {
+                lock("a" + i, LONG, Duration.ofMillis(1)).orElseThrow().unlock();
+            }
+        } finally {
+            ClockProvider.setClock(Clock.systemUTC());
+        }
+
+        TestCluster.await(() -> client.leases().list().isEmpty());
     }
 
     /// As after an extension whose response was lost.
