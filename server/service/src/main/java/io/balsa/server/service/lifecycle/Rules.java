@@ -105,7 +105,7 @@ record Rules(Intent intent, Survey survey) {
     private static final String ALL_INITIAL_MEMBERS =
             "A new cluster needs all its initial members, because an empty member cannot tell it"
                     + " from one whose disks were lost. Start them or, if they run, fix the"
-                    + " addresses, the network or the certificates. Only if they are gone for good:"
+                    + " addresses, the network or the certificates. Only if they are lost:"
                     + " if this cluster has never served, stop the others, empty their data"
                     + " directories, and start them with fewer initial members or a lower --expect;"
                     + " if it has, start the member that still has its data with cluster.force_new";
