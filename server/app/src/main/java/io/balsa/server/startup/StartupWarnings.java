@@ -9,9 +9,11 @@ import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.Setting;
 import io.balsa.server.config.Settings;
+import io.balsa.tls.CertificateNames;
 import io.balsa.tls.Pem;
 import io.balsa.tls.TlsFiles;
 import io.balsa.tls.TlsPolicy.AllowedNames;
+import io.balsa.tls.TlsPolicy.Verification;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,6 +21,7 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -50,13 +53,14 @@ public final class StartupWarnings {
                     + " peer_tls.cert_file, peer_tls.key_file and"
                     + " peer_tls.trusted_ca_file";
 
+    private static final String FOREIGN_CERTIFICATE =
+            "other members will reject %s: it is valid for %s, but not for %s, the advertised peer"
+                    + " address. Use this member's own certificate, or correct that address";
+
     private StartupWarnings() {}
 
     public static void logAll(ServerConfig config, Node<?> node) {
-        plaintext(config).forEach(LOG::warn);
-        unauthenticatedPeers(config).forEach(LOG::warn);
-        clientsAsPeers(config).ifPresent(LOG::warn);
-        outboundRestrictions(config.security().peers()).ifPresent(LOG::warn);
+        ofSecurity(config).forEach(LOG::warn);
         warnOfSmallHeap(config.member().quota().indexBytes());
         var idle =
                 Stream.of(Settings.COMPRESSION, Settings.FLUSH_INTERVAL)
@@ -83,6 +87,16 @@ public final class StartupWarnings {
                 node.await()
                         .onLoop("its cluster", StartupWarnings::knowsItsCluster, TIMEOUT)
                         .thenAccept(state -> compare(config, state));
+    }
+
+    /// The warnings about TLS, which need no running member.
+    public static List<String> ofSecurity(ServerConfig config) {
+        var warnings = new ArrayList<>(plaintext(config));
+        warnings.addAll(unauthenticatedPeers(config));
+        clientsAsPeers(config).ifPresent(warnings::add);
+        outboundRestrictions(config.security().peers()).ifPresent(warnings::add);
+        foreignCertificate(config).ifPresent(warnings::add);
+        return warnings;
     }
 
     static void warnOfSmallHeap(long indexBytes) {
@@ -164,8 +178,8 @@ public final class StartupWarnings {
                 || !peers.policy().names().equals(AllowedNames.ANY)) {
             return Optional.empty();
         }
-        var ofPeers = authorities(peers);
-        return authorities(clients.files()).stream()
+        var ofPeers = certificates(peers.authorities());
+        return certificates(clients.files().authorities()).stream()
                 .filter(ca -> ofPeers.stream().anyMatch(each -> vouchesFor(each, ca)))
                 .findFirst()
                 .map(StartupWarnings::sharedCaWarning);
@@ -189,12 +203,36 @@ public final class StartupWarnings {
         }
     }
 
-    private static List<X509Certificate> authorities(TlsFiles files) {
-        var file = files.authorities();
+    private static List<X509Certificate> certificates(@Nullable Path file) {
         try {
             return file == null ? List.of() : Pem.certificates(Files.readAllBytes(file));
         } catch (IOException | GeneralSecurityException _) {
             return List.of(); // It has changed since it was loaded, which the next reload reports.
+        }
+    }
+
+    /// A warning if the peer certificate does not name the host that other members connect to. A
+    /// member that stays alone needs none that does.
+    private static Optional<String> foreignCertificate(ServerConfig config) {
+        var peers = config.security().peers();
+        var own = peers == null ? null : peers.own();
+        if (own == null || peers.policy().verification() == Verification.NONE) {
+            return Optional.empty();
+        }
+        var host = config.node().advertised().host();
+        return certificates(own.certificate()).stream()
+                .findFirst()
+                .flatMap(StartupWarnings::names)
+                .filter(names -> !names.isValidFor(host))
+                .map(names ->
+                        FOREIGN_CERTIFICATE.formatted(own.certificate(), names.hosts(), host));
+    }
+
+    private static Optional<CertificateNames> names(X509Certificate certificate) {
+        try {
+            return Optional.of(CertificateNames.of(certificate));
+        } catch (GeneralSecurityException _) {
+            return Optional.empty(); // Loading it reports that.
         }
     }
 

@@ -10,6 +10,7 @@ import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.Settings;
 import io.balsa.server.config.Values.Effective;
 import io.balsa.server.startup.OptionalLibraries;
+import io.balsa.server.startup.StartupWarnings;
 
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +56,7 @@ public final class ConfigCommand {
 
         @Option(
                 names = {"-q", "--quiet"},
-                description = "Print only errors.")
+                description = "Print only errors and warnings.")
         private boolean isQuiet;
 
         @Option(names = "--toml", description = "Print the values as TOML.")
@@ -66,6 +67,9 @@ public final class ConfigCommand {
             try {
                 var config = ConfigReader.read(file, options.overrides());
                 OptionalLibraries.load(config);
+                var err = output.err();
+                StartupWarnings.ofSecurity(config).forEach(each -> err.println("warning: " + each));
+                err.flush();
                 if (isQuiet) {
                     return;
                 }

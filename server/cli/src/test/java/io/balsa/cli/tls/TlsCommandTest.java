@@ -47,8 +47,18 @@ class TlsCommandTest {
         return PemFiles.certificates(root.resolve(file)).getFirst();
     }
 
-    private Outcome check(String member) {
-        return CliRunner.run("config", "check", "--tls-dir", root.resolve(member).toString());
+    private Outcome check(String member, String... options) {
+        var command = Stream.of("config", "check", "--tls-dir=" + root.resolve(member));
+        return CliRunner.run(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+    }
+
+    @Test
+    void configCheckWarnsOfAnotherMembersDirectory() {
+        assertThat(tls("init", "a=192.0.2.1", "b=192.0.2.2").exitCode()).isZero();
+
+        assertThat(check("members/a", "--quiet", "--listen-addr=192.0.2.1:2380").err()).isEmpty();
+        assertThat(check("members/b", "--quiet", "--listen-addr=192.0.2.1:2380").err())
+                .containsSubsequence("warning: ", "192.0.2.2", "not for 192.0.2.1");
     }
 
     @Test
