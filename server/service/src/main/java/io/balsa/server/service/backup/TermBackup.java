@@ -67,6 +67,7 @@ final class TermBackup {
     private @Nullable TimelineBackup timeline;
     private long uploadedRevision;
     private boolean isCurrent;
+    private boolean isNewTimeline;
 
     /// @param nanos the backup has all that was acknowledged before; null if that is unknown
     /// @param behindMillis see [BackupState#getBehindUnixMs]
@@ -206,6 +207,7 @@ final class TermBackup {
                     "it is encrypted, but this member has no backup.key_file: set that, or use"
                             + " another bucket or directory for a backup without encryption");
         }
+        isNewTimeline |= log.state().getTimeline().isEmpty();
         log.update(state -> {
             if (state.getDestination() != destination) {
                 state.setDestination(destination).clearCheckpoint().clearOldest();
@@ -216,7 +218,23 @@ final class TermBackup {
             timeline = new TimelineBackup(backup, log);
             recordWhetherBehind();
         }
+        if (isNewTimeline) {
+            warnOfOtherTimelines();
+            isNewTimeline = false;
+        }
         return timeline;
+    }
+
+    /// Clusters may share a URL, so only the operator knows whether this is a mistake.
+    private void warnOfOtherTimelines() throws IOException {
+        var others = backup.archive.timelineNames();
+        if (!others.isEmpty()) {
+            LOG.warn(
+                    "starting a new timeline, although backup.url already has {}. If this cluster"
+                            + " was started with empty disks in place of a lost one, it lacks that"
+                            + " data: stop it, and restore the backup",
+                    others);
+        }
     }
 
     /// Only the destination can tell, because several URLs may lead to it.
@@ -311,7 +329,8 @@ final class TermBackup {
         var cause = FailureCauses.of(failure);
         var remedy =
                 cause instanceof FileSystemException
-                        ? ". Check that this member may read and write at backup.url"
+                        ? ". Check that this member may read and write at backup.url; under"
+                                + " systemd, that takes ReadWritePaths="
                         : "";
         failures.warn(work, "cannot %s; retrying: %s%s".formatted(work, cause, remedy));
     }

@@ -7,6 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Objects.requireNonNull;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.kv.store.lease.Lease;
@@ -47,6 +52,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -459,12 +465,21 @@ class ContinuousBackupTest {
         put(server, "k", "v");
         advanceSeconds(6);
         var original = new TreeMap<>(objects.objects());
+        var former = status(server).timeline();
+        var logger = (Logger) LoggerFactory.getLogger(TermBackup.class);
+        var lines = new ListAppender<ILoggingEvent>();
+        lines.start();
+        logger.addAppender(lines);
+        logger.setLevel(Level.WARN);
 
         server.crash();
         server.wipe();
         server.start();
         advanceSeconds(10);
+        logger.setLevel(null);
+        logger.detachAppender(lines);
 
+        assertThat(lines.list).singleElement().asString().contains(former, "restore");
         assertThat(objects.objects()).containsAllEntriesOf(original);
         assertThatThrownBy(() -> objects.archive("").reader())
                 .hasMessageContainingAll(

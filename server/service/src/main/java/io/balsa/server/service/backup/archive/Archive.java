@@ -52,7 +52,8 @@ public record Archive(ObjectStore store, Keyring keys, String wanted) implements
         return branches;
     }
 
-    private List<String> timelineNames() throws IOException {
+    /// The names of all timelines, or of the wanted one.
+    public List<String> timelineNames() throws IOException {
         if (!wanted.isEmpty()) {
             return List.of(wanted.split("@", 2)[0]);
         }
