@@ -90,6 +90,11 @@ class MainTest {
                 .isEqualTo(CliRunner.run("help").out());
     }
 
+    @Test
+    void theHelpOfACommandIgnoresItsParameters() {
+        assertThat(CliRunner.run("help", "bench", "put").out()).contains("balsa bench");
+    }
+
     static Stream<String> commands() {
         return Main.commandLine().getSubcommands().keySet().stream();
     }

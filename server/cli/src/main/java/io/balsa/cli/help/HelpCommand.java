@@ -29,6 +29,9 @@ public final class HelpCommand implements Runnable {
     public void run() {
         var command = spec.root().commandLine();
         for (var name : names) {
+            if (command.getSubcommands().isEmpty()) {
+                break; // The rest are its parameters, as in "help bench put".
+            }
             var parent = command.getCommandSpec().qualifiedName();
             command = command.getSubcommands().get(name);
             if (command == null) {
