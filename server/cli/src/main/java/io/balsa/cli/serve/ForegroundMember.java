@@ -144,7 +144,7 @@ record ForegroundMember(
         var _ = server.removed().thenRunAsync(shutDown, Thread.ofPlatform()::start);
     }
 
-    /// The launcher sets the property in an installation that has no AOT cache.
+    /// The launcher sets the property if there is no AOT cache, and this user could write one.
     private static void suggestTraining() {
         var command = System.getProperty("balsa.train");
         if (command != null) {
