@@ -169,6 +169,7 @@ public final class RestoreCommand implements Runnable {
     private static String text(ClusterRestore.Result result, ServerConfig config) {
         return """
         restored %srevision %d%s into %s: %,d keys, %,d leases, %,d users
+        If the member runs as another user, first give it that directory with 'chown -R'.
         Next, start this member or its service with the usual options. Then start the others
         with theirs, with empty data directories and --join %s
         Do not restore on them too: each restore creates a separate cluster.

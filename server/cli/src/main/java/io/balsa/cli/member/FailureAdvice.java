@@ -46,10 +46,9 @@ public final class FailureAdvice {
     public static CommandLineFailure noResponse(List<String> reasons) {
         return CommandLineFailure.unreachable("no member responded. " + String.join("; ", reasons))
                 .hint(
-                        "Are they running? Start three with 'balsa demo', or select"
-                                + " others with --endpoints. If they use TLS, pass --tls-dir."
-                                + " One that waits for its cluster says why in its log and at"
-                                + " /health.");
+                        "Are they running? Select others with --endpoints. If they use TLS, pass"
+                                + " --tls-dir. One that waits for its cluster says why in its log"
+                                + " and at /health. If you have no cluster yet, try 'balsa demo'.");
     }
 
     /// The failure when none of the members that responded belongs to a cluster, so waiting would

@@ -252,7 +252,7 @@ class KeyCommandsIT {
             assertThat(outcome.out()).isEmpty();
             assertThat(outcome.err())
                     .startsWith("balsa: no member responded. " + unused)
-                    .contains("refused", "Start three with 'balsa demo'");
+                    .contains("refused", "try 'balsa demo'");
         }
     }
 

@@ -417,7 +417,7 @@ final class HealthAssessment {
                             Kind.MEMBER_UNREACHABLE,
                             id,
                             "is unreachable at " + state.membership().addresses().get(id),
-                            "Restart it, or check the network and its log."
+                            "Restart it, or check the network, its certificate and the logs."
                                     + (hasQuorum() ? " If it is lost, replace it." : ""));
             case LAGGING ->
                     add(

@@ -714,10 +714,11 @@ record Rules(Intent intent, Survey survey) {
             return "";
         }
         return ("this member is superseded: cluster %x, with members at %s, %s. It has stopped"
-                        + " serving, and has kept its data. Save that with 'balsa data salvage' if"
-                        + " you need it. Then empty the data directory, and join that cluster. If"
-                        + " its data is the one to keep, stop and empty all members instead, and"
-                        + " restore the saved file")
+                        + " serving, and has kept its data. Save that with 'balsa data salvage', and"
+                        + " check which data you want: a cluster that has started with empty disks"
+                        + " has none of the old. To keep this member's, stop and empty all members,"
+                        + " and restore the saved file. To keep that cluster's, empty this data"
+                        + " directory, and join it")
                 .formatted(
                         other.getCluster(),
                         Survey.addresses(other).toList(),
