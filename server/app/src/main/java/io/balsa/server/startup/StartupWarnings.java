@@ -21,12 +21,12 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -52,10 +52,6 @@ public final class StartupWarnings {
                     + " against an attacker who can intercept this traffic. Set"
                     + " peer_tls.cert_file, peer_tls.key_file and"
                     + " peer_tls.trusted_ca_file";
-
-    private static final String FOREIGN_CERTIFICATE =
-            "other members will reject %s: it is valid for %s, but not for %s, the advertised peer"
-                    + " address. Use this member's own certificate, or correct that address";
 
     private StartupWarnings() {}
 
@@ -178,8 +174,8 @@ public final class StartupWarnings {
                 || !peers.policy().names().equals(AllowedNames.ANY)) {
             return Optional.empty();
         }
-        var ofPeers = certificates(peers.authorities());
-        return certificates(clients.files().authorities()).stream()
+        var ofPeers = authorities(peers);
+        return authorities(clients.files()).stream()
                 .filter(ca -> ofPeers.stream().anyMatch(each -> vouchesFor(each, ca)))
                 .findFirst()
                 .map(StartupWarnings::sharedCaWarning);
@@ -203,7 +199,8 @@ public final class StartupWarnings {
         }
     }
 
-    private static List<X509Certificate> certificates(@Nullable Path file) {
+    private static List<X509Certificate> authorities(TlsFiles files) {
+        var file = files.authorities();
         try {
             return file == null ? List.of() : Pem.certificates(Files.readAllBytes(file));
         } catch (IOException | GeneralSecurityException _) {
@@ -215,24 +212,24 @@ public final class StartupWarnings {
     /// member that stays alone needs none that does.
     private static Optional<String> foreignCertificate(ServerConfig config) {
         var peers = config.security().peers();
-        var own = peers == null ? null : peers.own();
-        if (own == null || peers.policy().verification() == Verification.NONE) {
+        if (peers == null
+                || peers.own() == null
+                || peers.policy().verification() == Verification.NONE) {
             return Optional.empty();
         }
+        var file = peers.own().certificate();
         var host = config.node().advertised().host();
-        return certificates(own.certificate()).stream()
-                .findFirst()
-                .flatMap(StartupWarnings::names)
-                .filter(names -> !names.isValidFor(host))
-                .map(names ->
-                        FOREIGN_CERTIFICATE.formatted(own.certificate(), names.hosts(), host));
-    }
-
-    private static Optional<CertificateNames> names(X509Certificate certificate) {
         try {
-            return Optional.of(CertificateNames.of(certificate));
-        } catch (GeneralSecurityException _) {
-            return Optional.empty(); // Loading it reports that.
+            var names = CertificateNames.of(Pem.certificates(Files.readAllBytes(file)).getFirst());
+            return names.isValidFor(host)
+                    ? Optional.empty()
+                    : Optional.of(
+                            ("other members will reject %s: it is valid for %s, but not for %s, the"
+                                            + " advertised peer address. Use this member's own"
+                                            + " certificate, or correct that address")
+                                    .formatted(file, names.hosts(), host));
+        } catch (IOException | GeneralSecurityException | NoSuchElementException _) {
+            return Optional.empty(); // The next reload reports what has changed in the file.
         }
     }
 
