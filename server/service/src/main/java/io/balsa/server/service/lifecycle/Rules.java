@@ -714,11 +714,11 @@ record Rules(Intent intent, Survey survey) {
             return "";
         }
         return ("this member is superseded: cluster %x, with members at %s, %s. It has stopped"
-                        + " serving, and has kept its data. Save that with 'balsa data salvage', and"
-                        + " check which data you want: a cluster that has started with empty disks"
-                        + " has none of the old. To keep this member's, stop and empty all members,"
-                        + " and restore the saved file. To keep that cluster's, empty this data"
-                        + " directory, and join it")
+                        + " serving, and has kept its data. Save that with 'balsa data salvage',"
+                        + " and check which data you want: a cluster that has started with empty"
+                        + " disks has none of the old. To keep this member's, stop and empty all"
+                        + " members, and restore the saved file. To keep that cluster's, empty this"
+                        + " data directory, and join it")
                 .formatted(
                         other.getCluster(),
                         Survey.addresses(other).toList(),
