@@ -200,10 +200,11 @@ final class EventDispatcher {
     }
 
     /// Splits the waiting watches into a group that is near the end of the log and a group that is
-    /// far behind, so that the former need not wait for the latter.
+    /// far behind, so that the former need not wait for the latter. A group starts no earlier than
+    /// its watches: otherwise it could keep running into a compaction that ends none of them.
     private void regroup() {
-        var near = new WatcherGroup(upToDate.next, random);
-        var far = new WatcherGroup(upToDate.next, random);
+        var near = new WatcherGroup(Long.MAX_VALUE, random);
+        var far = new WatcherGroup(Long.MAX_VALUE, random);
         watchersLeft = Math.min(unexamined, GROUP_WATCHERS_MAX);
         unexamined -= watchersLeft;
         jobs.start(

@@ -79,6 +79,26 @@ class WatchesOnDiskTest {
     }
 
     @Test
+    void theHubIsIdleWhileAWatchOfTheCompactedRevisionIsAheadOfThoseThatWait() {
+        putAndEvict("a");
+        watchWithPrevious("a");
+        settle();
+        changes.put("a", 3);
+        settle();
+        changes.compact(changes.log().lastRevision());
+        var ahead = watch("a", changes.log().lastRevision());
+        settle();
+
+        var before = now.get();
+        hub.turn();
+
+        assertThat(reads).isNotEmpty();
+        assertThat(now.get() - before).isOne();
+        finishReads();
+        assertThat(ahead.shown(0)).hasSize(1);
+    }
+
+    @Test
     void aWatchThatIsUpToDateFollowsABurstThroughTheFiles() {
         var client = watch("a", 0);
         settle();
