@@ -176,7 +176,9 @@ public final class SimulateCommand implements Callable<Integer> {
         var ended = new CountDownLatch(1);
         var end = runner.start(threads, mayContinue()).whenComplete((_, _) -> ended.countDown());
         while (!ended.await(PROGRESS_SECONDS, SECONDS)) {
-            spec.commandLine().getErr().println(progress(runner));
+            spec.commandLine()
+                    .getErr()
+                    .println(progress(runner) + "; running: " + runner.running());
         }
         var _ = end.join();
     }

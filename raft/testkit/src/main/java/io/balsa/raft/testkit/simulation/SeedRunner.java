@@ -2,7 +2,10 @@ package io.balsa.raft.testkit.simulation;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
@@ -15,6 +18,7 @@ public final class SeedRunner {
 
     // Guarded by this.
     private final Coverage coverage = new Coverage();
+    private final Set<Long> running = new TreeSet<>();
     private long started;
     private long passed;
     private @Nullable Report failure;
@@ -50,12 +54,16 @@ public final class SeedRunner {
     }
 
     private synchronized OptionalLong next(LongPredicate mayContinue) {
-        return failure == null && mayContinue.test(started)
-                ? OptionalLong.of(firstSeed + started++)
-                : OptionalLong.empty();
+        if (failure != null || !mayContinue.test(started)) {
+            return OptionalLong.empty();
+        }
+        var seed = firstSeed + started++;
+        running.add(seed);
+        return OptionalLong.of(seed);
     }
 
     private synchronized void record(Report report) {
+        running.remove(report.seed());
         coverage.add(report.coverage());
         if (report.violation() == null) {
             passed++;
@@ -67,6 +75,11 @@ public final class SeedRunner {
     /// How many seeds have passed so far.
     public synchronized long passed() {
         return passed;
+    }
+
+    /// The seeds that have started and not ended, in order. One that stays here hangs.
+    public synchronized List<Long> running() {
+        return List.copyOf(running);
     }
 
     /// The situations of all seeds so far.
