@@ -154,7 +154,9 @@ class ScriptsIT {
             Polling.untilTrue("a leader", () -> script.output().contains(" leads in term "));
             script.kill();
 
-            for (var member : members(script.output())) {
+            var members = members(script.output());
+            assertThat(members).hasSize(3);
+            for (var member : members) {
                 Polling.untilTrue("process %d exits".formatted(member), () -> !isRunning(member));
             }
         }
