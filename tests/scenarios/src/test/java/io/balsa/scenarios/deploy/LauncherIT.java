@@ -3,12 +3,14 @@ package io.balsa.scenarios.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
 import static java.util.stream.Collectors.joining;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.File;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.jar.Attributes.Name;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -27,6 +30,7 @@ class LauncherIT {
 
     @TempDir private Path directory;
     private Path launcher = Path.of("");
+    private String javaOptions = "-Xmx99m";
 
     /// @param exitCode the exit code
     /// @param output standard output and standard error
@@ -91,12 +95,38 @@ class LauncherIT {
     @ParameterizedTest
     @ValueSource(strings = {"serve", "restore", "backup", "snapshot", "data", "migrate"})
     void givesEveryCommandThatHoldsAStoreTheOptionsOfAMember(String command) throws Exception {
-        var java = Files.createDirectories(directory.resolve("echo/bin")).resolve("java");
-        Files.writeString(java, "#!/bin/sh\necho \"$@\"\n");
-        Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
-
-        assertThat(run(directory.resolve("echo"), "/usr/bin:/bin", command).output())
+        assertThat(run(fakeJava("25", "echo \"$@\""), "/usr/bin:/bin", command).output())
                 .contains("/bin/jvm.options", "-Xmx99m");
+    }
+
+    /// Java 28 knows neither of the two options that the wrapper refuses.
+    @Test
+    void aMemberStartsOnANewerJavaThatHasDroppedOptions() throws Exception {
+        var newer =
+                fakeJava(
+                        "28",
+                        """
+                        case "$* $(cat '%s')" in
+                          *AlwaysActAsServerClassMachine* | *InitiatingHeapOccupancyPercent*) exit 28 ;;
+                        esac
+                        exec '%s/bin/java' "$@"
+                        """
+                                .formatted(launcher.resolveSibling("jvm.options"), JAVA));
+        Files.writeString(launcher.resolveSibling("jvm.options"), "-XX:+DroppedInJava28\n", APPEND);
+
+        var result = run(newer, "/usr/bin:/bin", "serve", "--help");
+
+        assertThat(result.output()).contains("balsa serve");
+        assertThat(result.exitCode()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', G1", "-XX:+UseSerialGC, Serial", "-XX:+UseG1GC, G1"})
+    void aMemberWithOneCpuUsesG1UnlessTheUserChoosesACollector(String choice, String collector)
+            throws Exception {
+        javaOptions = choice + " -XX:ActiveProcessorCount=1 -Xlog:gc -version";
+
+        assertThat(run(JAVA, "/usr/bin:/bin", "serve").output()).contains("Using " + collector);
     }
 
     private static void assertStarts(Result result) {
@@ -105,10 +135,14 @@ class LauncherIT {
     }
 
     private Path olderJava() throws IOException {
-        var java = Files.createDirectories(directory.resolve("java-17"));
-        Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17.0.15\"\n");
+        return fakeJava("17.0.15", "exit 17");
+    }
+
+    private Path fakeJava(String version, String script) throws IOException {
+        var java = Files.createDirectories(directory.resolve("java-" + version));
+        Files.writeString(java.resolve("release"), "JAVA_VERSION=\"%s\"\n".formatted(version));
         var program = Files.createDirectories(java.resolve("bin")).resolve("java");
-        Files.writeString(program, "#!/bin/sh\nexit 17\n");
+        Files.writeString(program, "#!/bin/sh\n" + script + "\n");
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
         return java;
     }
@@ -123,10 +157,11 @@ class LauncherIT {
         return run(javaHome, path, "--version");
     }
 
-    private Result run(Path javaHome, String path, String argument) throws Exception {
-        var builder = new ProcessBuilder(launcher.toString(), argument);
+    private Result run(Path javaHome, String path, String... arguments) throws Exception {
+        var builder = new ProcessBuilder(launcher.toString());
+        builder.command().addAll(List.of(arguments));
         builder.redirectErrorStream(true).environment().clear();
-        builder.environment().put("BALSA_JAVA_OPTS", "-Xmx99m");
+        builder.environment().put("BALSA_JAVA_OPTS", javaOptions);
         builder.environment().put("JAVA_HOME", javaHome.toString());
         builder.environment().put("PATH", path);
         var process = builder.start();
