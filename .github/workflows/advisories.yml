@@ -21,10 +21,10 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - uses: stCarolas/setup-maven@v5
+      - uses: stCarolas/setup-maven@v5.1
         with: {maven-version: 3.10.3}
       - run: mvn -B -ntp package -Psbom -Dmaven.test.skip -DskipChecks -pl deploy/packages -am
       - run: cp deploy/packages/target/unchecked/balsa-*.cdx.json balsa.cdx.json
-      - uses: google/osv-scanner-action/osv-scanner-action@v2.6.0
+      - uses: google/osv-scanner-action/osv-scanner-action@v2.8.1
         with:
           scan-args: --lockfile=balsa.cdx.json

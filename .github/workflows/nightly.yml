@@ -30,7 +30,7 @@ jobs:
             17
             25
           cache: maven
-      - uses: stCarolas/setup-maven@v5
+      - uses: stCarolas/setup-maven@v5.1
         with: {maven-version: 3.10.3}
       - uses: actions/setup-go@v7
         with:
@@ -38,7 +38,7 @@ jobs:
           cache: false
       - uses: actions/setup-node@v7
         with: {node-version: 26}
-      - uses: actions/setup-python@v5 # The version is in .python-version.
+      - uses: actions/setup-python@v7 # The version is in .python-version.
       - uses: mamba-org/setup-micromamba@v3
       # Root installs packages, and creates namespaces and mounts. A suite that cannot run fails the job.
       - run: sudo --preserve-env env "PATH=$PATH" "JAVA17_HOME=$JAVA_HOME_17_X64" scripts/nightly.sh ${{ matrix.suites }}

@@ -27,7 +27,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - uses: stCarolas/setup-maven@v5
+      - uses: stCarolas/setup-maven@v5.1
         with: {maven-version: 3.10.3}
       - run: sudo apt-get update && sudo apt-get install -y etcd-server
       - run: .ci/run
@@ -49,7 +49,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - uses: stCarolas/setup-maven@v5
+      - uses: stCarolas/setup-maven@v5.1
         with: {maven-version: 3.10.3}
       # What Java teams run on their own machines: the library, the embedded member and the JUnit extension.
       - run: >
@@ -68,7 +68,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - uses: stCarolas/setup-maven@v5
+      - uses: stCarolas/setup-maven@v5.1
         with: {maven-version: 3.10.3}
       - run: sudo apt-get update && sudo apt-get install -y mkdocs mkdocs-material
       - run: scripts/site.sh
