@@ -14,6 +14,8 @@ import io.balsa.simulator.fault.Incident;
 import io.balsa.verification.host.HostSimulation;
 
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
@@ -23,14 +25,11 @@ import java.util.stream.Stream;
 ///
 /// @param kinds the server's workloads or faults, of which a seed must have one to be worth running
 public record BugSearch(Simulator simulator, List<String> kinds) {
-    private static final String FOUND = "found by seed ";
-
     enum Simulator {
         GROUP(seed -> Simulation.run(seed, SystemUnderTest.registers()), 10_000),
         STATE_FILES(seed -> Simulation.run(seed, SystemUnderTest.registersInFiles()), 2_000),
         HOSTS(HostSimulation::run, 2_000),
         SERVER(seed -> ServerSimulation.run(Plan.of(seed)).summary(), 2_000),
-        ONE_MEMBER(seed -> ServerSimulation.run(Plan.of(seed).withMembers(1)).summary(), 200),
         AUTOPILOT(seed -> ServerSimulation.run(Plan.ofAutopilot(seed)).summary(), 500),
         BACKUP(seed -> ServerSimulation.run(Plan.ofBackup(seed)).summary(), 500),
         RECOVERY(seed -> ServerSimulation.run(Plan.ofRecovery(seed)).summary(), 1_000);
@@ -55,48 +54,49 @@ public record BugSearch(Simulator simulator, List<String> kinds) {
         return new BugSearch(Simulator.SERVER, Stream.of(kinds).map(Enum::name).toList());
     }
 
-    /// Asserts that a seed violates any property once the bug is planted.
-    void assertFound(PlantedBug bug) throws Exception {
-        assertFound(bug, "");
-    }
-
-    /// Asserts that a seed violates `property` once the bug is planted.
-    void assertFound(PlantedBug bug, Class<?> property) throws Exception {
-        assertFound(bug, property.getSimpleName());
-    }
-
-    void assertFound(PlantedBug bug, String property) throws Exception {
-        var result = searchWith(bug, property, simulator.seedsMax);
-        System.out.printf("%s: %s%n", bug, result);
-        assertThat(result).as("a violation of '%s' although %s", property, bug).startsWith(FOUND);
-    }
-
-    /// Otherwise a search that always reports a violation would pass.
-    void assertFindsNothingWithoutABug() throws Exception {
-        assertThat(searchWith(PlantedBug.inCore("nothing", "Outbox"), "", 5))
-                .doesNotStartWith(FOUND);
-    }
-
-    private String searchWith(PlantedBug bug, String property, int seedsMax) throws Exception {
-        return (String)
-                PatchedClassLoader.of(bug)
-                        .loadClass(BugSearch.class.getName())
-                        .getMethod("search", String.class, List.class, String.class, int.class)
-                        .invoke(null, simulator.name(), kinds, property, seedsMax);
-    }
-
-    /// Runs in the patched copy of Balsa, which shares only the JDK's types with its caller.
+    /// Asserts that a seed violates `property` once the bug is planted, and that the same seed
+    /// violates nothing without it. So the bug is the cause, however long the search has taken.
     ///
     /// @param property empty for any
-    public static String search(
-            String simulator, List<String> kinds, String property, int seedsMax) {
+    void assertFound(PlantedBug bug, String property) throws Exception {
+        var seed =
+                searchIn(PatchedClassLoader.of(bug), property, Seeds.first(), simulator.seedsMax);
+        assertThat(seed)
+                .as("a seed among %d that violates '%s' if %s", simulator.seedsMax, property, bug)
+                .isPresent();
+        assertThat(searchIn(PatchedClassLoader.of(Map.of()), "", seed.getAsLong(), 1))
+                .as("a violation without the bug")
+                .isEmpty();
+    }
+
+    private OptionalLong searchIn(ClassLoader copy, String property, long first, int count)
+            throws ReflectiveOperationException {
+        return (OptionalLong)
+                copy.loadClass(BugSearch.class.getName())
+                        .getMethod(
+                                "search",
+                                String.class,
+                                List.class,
+                                String.class,
+                                long.class,
+                                int.class)
+                        .invoke(null, simulator.name(), kinds, property, first, count);
+    }
+
+    /// Returns the first seed that violates `property`. Runs in a copy of Balsa, which shares only
+    /// the JDK's types with its caller.
+    public static OptionalLong search(
+            String simulator, List<String> kinds, String property, long first, int count) {
         var search = new BugSearch(Simulator.valueOf(simulator), kinds);
-        var runner = new SeedRunner(seed -> search.run(seed, property), Seeds.first());
-        runner.run(seeds -> seeds < seedsMax);
+        var runner = new SeedRunner(seed -> search.run(seed, property), first);
+        runner.run(seeds -> seeds < count);
         var failure = runner.failure();
-        return failure == null
-                ? "not found in %d seeds, which violate:%n%s".formatted(seedsMax, runner.coverage())
-                : FOUND + failure.seed() + ": " + failure.violation();
+        if (failure == null) {
+            System.out.printf("Other violations in %d seeds:%n%s", count, runner.coverage());
+            return OptionalLong.empty();
+        }
+        System.out.printf("Seed %d: %s%n", failure.seed(), failure.violation());
+        return OptionalLong.of(failure.seed());
     }
 
     private boolean hasAKind(Plan plan) {

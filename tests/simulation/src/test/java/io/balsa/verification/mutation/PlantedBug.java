@@ -37,6 +37,11 @@ record PlantedBug(String name, Path file, List<Change> changes) {
         return in("server/service/src/main/java/io/balsa/server/service", name, type, changes);
     }
 
+    /// @param type relative to the package `io.balsa.kv.store`, such as `mvcc/ReadView`
+    static PlantedBug inStore(String name, String type, Change... changes) {
+        return in("server/store/src/main/java/io/balsa/kv/store", name, type, changes);
+    }
+
     private static PlantedBug in(String directory, String name, String type, Change... changes) {
         return new PlantedBug(name, Path.of(directory, type + ".java"), List.of(changes));
     }

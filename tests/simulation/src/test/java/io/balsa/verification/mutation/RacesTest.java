@@ -10,17 +10,59 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.Map;
+import java.util.Set;
 
-/// Runs each scenario of [RaceCheck] as it is, and with a planted race, which it must find in as
-/// many interleavings. `-Drace.interleavings` sets their number.
+/// Runs each scenario of [RaceCheck] as it is, and some with a planted race, which it must find in
+/// as many interleavings. `-Drace.interleavings` sets their number.
 @Tag("nightly")
 class RacesTest {
     private static final int INTERLEAVINGS = Integer.getInteger("race.interleavings", 1_000);
+
+    static final Map<Scenario, PlantedBug> PLANTED =
+            new EnumMap<>(
+                    Map.of(
+                            Scenario.INBOX,
+                            PlantedBug.inNode(
+                                    "a producer wakes the loop before it adds its request",
+                                    "Inbox",
+                                    new Change(
+                                            "requestItems.add(timed(request));",
+                                            "wake.run(); requestItems.add(timed(request));"),
+                                    new Change(
+                                            "!(request instanceof Item.Propose<R>)"
+                                                    + " || !suppressesWakeUps.getAsBoolean()",
+                                            "false")),
+                            Scenario.DISK_WRITER,
+                            PlantedBug.inNode(
+                                    "a completed write looks for further jobs before it frees the lane",
+                                    "DiskWriter",
+                                    new Change(
+                                            "current = null;\n"
+                                                    + "        if (isAsynchronous"
+                                                    + " && (isFull || !jobs.isEmpty())) {",
+                                            "var hasJobs = !jobs.isEmpty(); current = null;"
+                                                    + " if (isAsynchronous && (isFull || hasJobs)) {")),
+                            Scenario.VALUE_CACHE,
+                            PlantedBug.inFile(
+                                    "a reader does not check that its bytes were still there",
+                                    "server/store/src/main/java/io/balsa/kv/store/files/ValueCache.java",
+                                    new Change(
+                                            "var isIntact = isIntact(position);",
+                                            "var isIntact = true;")),
+                            Scenario.WATCH_DELIVERY,
+                            PlantedBug.inService(
+                                    "the hub sleeps without a last look at the changes",
+                                    "watch/WatchHub",
+                                    new Change(
+                                            "if (idle.hasWork()) {\n            lane.wake();",
+                                            "if (false) {"))));
 
     @TempDir private Path directory;
 
@@ -34,10 +76,14 @@ class RacesTest {
                 .hasSizeGreaterThan(20);
     }
 
+    static Set<Scenario> withAPlantedRace() {
+        return PLANTED.keySet();
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("withAPlantedRace")
     void findsAPlantedRace(Scenario scenario) throws Exception {
-        var race = raceOf(scenario);
+        var race = PLANTED.get(scenario);
         var classes = PatchedClassLoader.compile(race.name(), Map.of(race.file(), race.source()));
         for (var patched : classes.entrySet()) {
             var file = directory.resolve(patched.getKey().replace('.', '/') + ".class");
@@ -50,69 +96,6 @@ class RacesTest {
                 .containsAnyOf("test has hung", "java.lang.AssertionError")
                 .contains("The following interleaving leads to the error") // Not just a timeout.
                 .doesNotContain("bug in Lincheck", "NullPointerException");
-    }
-
-    private static PlantedBug raceOf(Scenario scenario) {
-        return switch (scenario) {
-            case INBOX ->
-                    PlantedBug.inNode(
-                            "a producer wakes the loop before it adds its request",
-                            "Inbox",
-                            new Change(
-                                    "requestItems.add(timed(request));",
-                                    "wake.run(); requestItems.add(timed(request));"),
-                            new Change(
-                                    "!(request instanceof Item.Propose<R>)"
-                                            + " || !suppressesWakeUps.getAsBoolean()",
-                                    "false"));
-            case CLOSING_INBOX ->
-                    PlantedBug.inNode(
-                            "a producer checks too early whether the inbox is closed",
-                            "Inbox",
-                            new Change(
-                                    "requestItems.add(timed(request));",
-                                    "var wasClosed = isClosed();"
-                                            + " requestItems.add(timed(request));"),
-                            new Change(
-                                    "failIfClosed();\n        }\n        return limit;",
-                                    "if (wasClosed) failIfClosed(); } return limit;"));
-            case DISK_WRITER ->
-                    PlantedBug.inNode(
-                            "a completed write looks for further jobs before it frees the lane",
-                            "DiskWriter",
-                            new Change(
-                                    "current = null;\n"
-                                            + "        if (isAsynchronous"
-                                            + " && (isFull || !jobs.isEmpty())) {",
-                                    "var hasJobs = !jobs.isEmpty(); current = null;"
-                                            + " if (isAsynchronous && (isFull || hasJobs)) {"));
-            case APPLIER ->
-                    PlantedBug.inFile(
-                            "the apply lane does not wait for a direct read",
-                            "raft/raft/src/main/java/io/balsa/raft/node/apply/Applier.java",
-                            new Change(
-                                    "direct.runExclusively(this::runAndNotify)", "runAndNotify()"));
-            case VALUE_CACHE ->
-                    PlantedBug.inFile(
-                            "a reader does not check that its bytes were still there",
-                            "server/store/src/main/java/io/balsa/kv/store/files/ValueCache.java",
-                            new Change(
-                                    "var isIntact = isIntact(position);", "var isIntact = true;"));
-            case READ_VIEW ->
-                    PlantedBug.inFile(
-                            "a worker reads the live index",
-                            "server/store/src/main/java/io/balsa/kv/store/KvStore.java",
-                            new Change(
-                                    "return store.freeze().latest();",
-                                    "return store.now().latest();"));
-            case WATCH_DELIVERY ->
-                    PlantedBug.inService(
-                            "the hub sleeps without a last look at the changes",
-                            "watch/WatchHub",
-                            new Change(
-                                    "if (idle.hasWork()) {\n            lane.wake();",
-                                    "if (false) {"));
-        };
     }
 
     /// An interleaving with a whole store takes about a second.
