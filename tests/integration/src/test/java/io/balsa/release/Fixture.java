@@ -17,7 +17,11 @@ record Fixture(Release release, String name) {
     }
 
     void unpack(Path directory) throws IOException {
-        try (var zip = FileSystems.newFileSystem(file())) {
+        unpack(file(), directory);
+    }
+
+    static void unpack(Path file, Path directory) throws IOException {
+        try (var zip = FileSystems.newFileSystem(file)) {
             copy(zip.getPath("/"), directory);
         }
     }

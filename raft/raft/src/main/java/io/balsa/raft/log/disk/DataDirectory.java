@@ -455,6 +455,13 @@ public final class DataDirectory implements AutoCloseable {
         private static final Pattern OWNER =
                 Pattern.compile("cluster = (\\p{XDigit}{16})\nmember = (\\d+)\ngroup = (\\d+)\n");
 
+        /// Version 0 has one copy and no checksum, and calls itself version 1.
+        private static final Pattern VERSION_0 =
+                Pattern.compile(
+                        TITLE.strip()
+                                + "\\Rversion = 1\\Rcluster = \\p{XDigit}{16}"
+                                + "\\Rmember = \\d+\\Rgroup = \\d+\\R");
+
         String text() {
             var lines =
                     "%sversion = %s\ncluster = %016x\nmember = %s\ngroup = %s\n"
@@ -477,7 +484,17 @@ public final class DataDirectory implements AutoCloseable {
                     return lines;
                 }
             }
-            throw damaged(file);
+            throw VERSION_0.matcher(text).matches() ? hasVersion0(file) : damaged(file);
+        }
+
+        private static IOException hasVersion0(Path file) {
+            return new IOException(
+                    ("%s has format version 0, which is older than Balsa 0.1.0. Start the"
+                                    + " cluster with the build that wrote it, and run that"
+                                    + " build's 'balsa snapshot save FILE'. Then run this build's"
+                                    + " 'balsa restore FILE' with an empty directory. If you"
+                                    + " embed the Raft library, see its changelog")
+                            .formatted(file));
         }
 
         private static CorruptLogException damaged(Path file) {
@@ -489,7 +506,7 @@ public final class DataDirectory implements AutoCloseable {
         }
 
         /// @throws CorruptLogException when both copies are corrupt
-        /// @throws IOException when it has a newer version
+        /// @throws IOException when it has a newer version, or version 0
         static Identity read(Path root) throws IOException {
             var file = root.resolve(FORMAT);
             var lines = intactCopy(file);

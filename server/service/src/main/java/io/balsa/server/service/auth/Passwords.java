@@ -29,7 +29,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /// Hashes and verifies passwords with bcrypt, as etcd does, so that each can use the other's
-/// snapshots. Thread-safe.
+/// snapshots. It also verifies an [Argon2Hash]. Thread-safe.
 ///
 /// A hash takes tens of milliseconds, which is what slows down guessing. A single thread computes
 /// the hashes. Client networks share it round-robin, and a network that sends a wrong password is
@@ -113,6 +113,11 @@ public final class Passwords {
         var parts = HASH.matcher(text);
         var cost = parts.matches() ? Integer.parseInt(parts.group(1)) : 0;
         return cost >= COST_MIN && cost <= COST_MAX;
+    }
+
+    /// Whether any password can match `hash`, which comes from a snapshot or a backup.
+    public static boolean canVerify(String hash) {
+        return isHash(hash) || Argon2Hash.parse(hash) != null;
     }
 
     /// Whether all of `password` would count.
@@ -203,6 +208,10 @@ public final class Passwords {
     private boolean matches(String password, String hash) {
         if (isHash(hash)) {
             return OpenBSDBCrypt.checkPassword(hash, password.getBytes(UTF_8));
+        }
+        var argon2 = Argon2Hash.parse(hash);
+        if (argon2 != null) {
+            return argon2.matches(password);
         }
         var _ = newHash(password);
         return false;

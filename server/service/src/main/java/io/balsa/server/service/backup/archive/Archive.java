@@ -28,6 +28,12 @@ public record Archive(ObjectStore store, Keyring keys, String wanted) implements
     /// What may follow the path of a URL.
     public static final String NAME = "[0-9a-f]{16}-[0-9a-f]{16}(?:@[0-9a-f]{16})?";
 
+    private static final String OBJECT_OF_VERSION_0 = "\\d{12}-\\d{12}-\\d+-\\d+-[0-9T.]+Z";
+    private static final String UPGRADE_VERSION_0 =
+            "it has format version 0, which is older than Balsa 0.1.0. Restore it with the build"
+                    + " that wrote it, and run that build's 'balsa snapshot save FILE'. Then run"
+                    + " this build's 'balsa restore FILE'";
+
     /// A name for a new timeline of a cluster.
     public static String timelineName(long cluster, long id) {
         return "%016x-%016x".formatted(cluster, id);
@@ -47,9 +53,19 @@ public record Archive(ObjectStore store, Keyring keys, String wanted) implements
         }
         branches.removeIf(each -> !each.name().startsWith(wanted));
         if (branches.isEmpty()) {
-            throw new IOException("it contains no backup");
+            throw new IOException(hasVersion0() ? UPGRADE_VERSION_0 : "it contains no backup");
         }
         return branches;
+    }
+
+    private boolean hasVersion0() throws IOException {
+        for (var name : timelineNames()) {
+            var first = store.list(timeline(name).path(Timeline.Kind.CHECKPOINTS, ""), "", 1);
+            if (first.stream().anyMatch(object -> object.matches(OBJECT_OF_VERSION_0))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// The names of all timelines, or of the wanted one.

@@ -138,7 +138,7 @@ public final class RestoredStore {
         var users = new ArrayList<User>();
         for (var user : auth.users().values()) {
             var hash = user.passwordHash();
-            if (hash.isEmpty() || Passwords.isHash(hash)) {
+            if (hash.isEmpty() || Passwords.canVerify(hash)) {
                 users.add(user);
             } else {
                 flaws.add(

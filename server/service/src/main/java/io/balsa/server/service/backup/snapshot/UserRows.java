@@ -23,9 +23,6 @@ import java.util.Arrays;
 import java.util.TreeSet;
 
 /// etcd's rows for users and roles.
-///
-/// etcd cannot verify passwords that Balsa hashed, but a restored Balsa member can verify both
-/// kinds.
 record UserRows(AuthState state) {
     static final String SETTINGS = "auth";
     static final String USERS = "authUsers";
