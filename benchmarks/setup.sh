@@ -41,7 +41,7 @@ clean_up() {
 
 # Builds
 
-# build_balsa [COMMIT]: builds the source tree, or a commit, if necessary, and sets `app` to its installation directory.
+# build_balsa [COMMIT]: builds and trains the source tree, or a commit, if necessary, and sets `app` to its installation directory.
 build_balsa() {
   local current hash source=$tree
   require curl
@@ -55,6 +55,7 @@ build_balsa() {
   JAVA_HOME=$jdk "$source/balsa" --version >/dev/null
   read -r current <"$source/target/app/current"
   app=$source/target/app/$current
+  [ -s "$app/lib/serve.aot" ] || JAVA_HOME=$jdk "$source/balsa" train
 }
 
 # Builds the Java benchmarks, and sets `classpath`.

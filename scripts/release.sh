@@ -22,6 +22,8 @@ set -euo pipefail
 tree=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 # shellcheck source=scripts/jdk.sh
 . "$tree/scripts/jdk.sh"
+# shellcheck source=scripts/maven.sh
+. "$tree/scripts/maven.sh"
 JAVA_HOME=$(find_jdk)
 export JAVA_HOME
 # Maven writes the permissions of files into some of the jars.
@@ -50,13 +52,16 @@ sign LICENSE || fail "gpg cannot sign with the key $SIGNING_KEY."
 git ls-files '*pom.xml' deploy/helm/balsa/Chart.yaml | xargs sed -i \
   "s|$snapshot|$version|; ${REPOSITORY_URL:+s|https://example.org/balsa|$REPOSITORY_URL|}"
 
-mvn -B -ntp -q deploy -Psbom -Dmaven.test.skip -DskipChecks -Dmaven.install.skip=true \
+echo "Building the jars of $version from commit $(git rev-parse --short HEAD) …" >&2
+mkdir target
+maven_with_progress target/maven.log deploy -Psbom -Dmaven.test.skip -DskipChecks -Dmaven.install.skip=true \
   -DaltDeploymentRepository="release::file://$clone/target/maven"
 
 out=$tree/target/release
 rm -rf "$out"
 deploy/packages/build.sh deploy/packages/target/unchecked "$out"
 
+echo 'Making the bundle for Maven Central …' >&2
 cd target/maven
 find . -name 'maven-metadata.xml*' -delete
 find . -name '*.jar' -o -name '*.pom' | while read -r file; do sign "$file"; done
