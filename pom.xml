@@ -137,7 +137,7 @@
     <jackson.version>3.3.1</jackson.version>
     <jagged.version>1.0.0</jagged.version>
     <java-jwt.version>4.6.2</java-jwt.version>
-    <jetcd.version>0.8.7</jetcd.version>
+    <jetcd.version>0.8.8</jetcd.version>
     <jose4j.version>0.9.7</jose4j.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
@@ -153,7 +153,7 @@
     <protobuf.version>4.37.1</protobuf.version>
     <rocksdb.platform>linux64</rocksdb.platform>
     <rocksdb.version>11.14.0</rocksdb.version>
-    <shedlock.version>7.12.0</shedlock.version>
+    <shedlock.version>7.13.0</shedlock.version>
     <shedlock-tests.version>6.6.1</shedlock-tests.version>
     <sigtest.version>2.6</sigtest.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -439,6 +439,12 @@
         <groupId>io.etcd</groupId>
         <artifactId>jetcd-core</artifactId>
         <version>${jetcd.version}</version>
+      </dependency>
+      <!-- jetcd's transport, at the latest patch release. -->
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-grpc</artifactId>
+        <version>4.5.38</version>
       </dependency>
       <dependency>
         <groupId>io.swagger.parser.v3</groupId>

@@ -175,7 +175,12 @@
         <dependency>
           <groupId>io.etcd</groupId>
           <artifactId>jetcd-core</artifactId>
-          <version>0.8.7</version>
+          <version>0.8.8</version>
+        </dependency>
+        <dependency>
+          <groupId>io.vertx</groupId>
+          <artifactId>vertx-grpc</artifactId>
+          <version>4.5.38</version>
         </dependency>
       </dependencies>
     </profile>
