@@ -76,9 +76,6 @@
     -->
     <lint>all,-try,-processing,-missing-explicit-ctor,-path,-requires-automatic,-requires-transitive-automatic</lint>
 
-    <!-- An AOT cache of javac's classes, which saves half a second in each of 60 compilations. -->
-    <javac.cache>${maven.multiModuleProjectDirectory}/target/javac.aot</javac.cache>
-
     <!-- A JVM option that the profile "linux" replaces. This one changes nothing. -->
     <jvm.pages>-XX:-UseLargePages</jvm.pages>
     <!-- "write" reformats the sources; "check" fails if they are not formatted. -->
@@ -600,18 +597,7 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <fork>true</fork>
-            <executable>${java.home}/bin/javac</executable>
-            <!-- A forked javac exits before the optimizing JIT compiler would pay off. -->
-            <compilerArgs>
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J-Xms192m</arg>
-              <arg>-J${jvm.pages}</arg>
-              <arg>-J-XX:CompileThresholdScaling=5</arg>
-              <arg>-J-XX:AOTCache=${javac.cache}</arg>
-              <arg>-J-Xlog:disable</arg>
-            </compilerArgs>
+            <!-- javac runs inside Maven, where the JIT compiler warms it up once for all modules. -->
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
           </configuration>
@@ -942,38 +928,6 @@
               </arguments>
             </configuration>
           </execution>
-          <!-- Any source file will do for the training run. Without the cache, javac is only slower. -->
-          <execution>
-            <id>train-javac</id>
-            <phase>compile</phase>
-            <inherited>false</inherited>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${java.home}/bin/javac</executable>
-              <!-- Created if it does not exist. -->
-              <workingDirectory>${project.basedir}/target</workingDirectory>
-              <includePluginDependencies>true</includePluginDependencies>
-              <arguments>
-                <argument>-J-XX:TieredStopAtLevel=1</argument>
-                <argument>-J-XX:+UseSerialGC</argument>
-                <argument>-J-XX:AOTCacheOutput=${javac.cache}</argument>
-                <argument>-J-Xlog:disable</argument>
-                <argument>--release=${java.version}</argument>
-                <argument>-classpath</argument>
-                <classpath />
-                <argument>-d</argument>
-                <argument>javac-training</argument>
-                <argument>${project.basedir}/.ci/Format.java</argument>
-              </arguments>
-              <outputFile>${project.basedir}/target/javac-training.log</outputFile>
-              <successCodes>
-                <successCode>0</successCode>
-                <successCode>1</successCode>
-              </successCodes>
-            </configuration>
-          </execution>
         </executions>
         <dependencies>
           <dependency>
@@ -1005,7 +959,7 @@
   </build>
 
   <profiles>
-    <!-- Huge pages save compilers and tests page faults and TLB misses, which are slow in a VM. -->
+    <!-- Huge pages save the static analysis and tests page faults and TLB misses, which are slow in a VM. -->
     <profile>
       <id>linux</id>
       <activation>
@@ -1113,13 +1067,6 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs>
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
-                <arg>-J-Xms192m</arg>
-                <arg>-J${jvm.pages}</arg>
-                <arg>-J-XX:CompileThresholdScaling=5</arg>
-                <arg>-J-XX:AOTCache=${javac.cache}</arg>
-                <arg>-J-Xlog:disable</arg>
                 <arg>-Xlint:${lint}</arg>
                 <arg>-Werror</arg>
               </compilerArgs>

@@ -10,12 +10,11 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-static-analysis</artifactId>
-  <description>Runs Error Prone and NullAway over all modules in one compilation.</description>
+  <description>Runs Error Prone and NullAway over the sources of all modules in one compilation, and Error Prone over their tests in another.</description>
 
   <properties>
     <unpublished>true</unpublished>
-    <!-- "*" adds the tests, as scripts/nightly.sh does. -->
-    <analyzed.sources>main</analyzed.sources>
+    <errorprone>-Xplugin:ErrorProne @unused-libraries.txt -XepExcludedPaths:.*/target/generated-.*/.* -Xep:AvoidCommonTypeNames:OFF -Xep:UnnamedVariable:OFF</errorprone>
   </properties>
 
   <!--
@@ -274,6 +273,45 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <!-- Error Prone needs javac's internal packages. -->
+          <fork>true</fork>
+          <executable>${java.home}/bin/javac</executable>
+          <compilerArgs combine.self="override">
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J-Xms1g</arg>
+            <arg>-J${jvm.pages}</arg>
+            <arg>-J-Xlog:pagesize=off</arg>
+            <arg>-J-XX:MetaspaceSize=256m</arg>
+            <arg>-J-XX:ReservedCodeCacheSize=200m</arg>
+            <arg>-Werror</arg>
+            <arg>-XDcompilePolicy=byfile</arg>
+            <arg>--should-stop=ifError=FLOW</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+          </compilerArgs>
+          <annotationProcessorPaths>
+            <path>
+              <groupId>com.google.errorprone</groupId>
+              <artifactId>error_prone_core</artifactId>
+              <version>${errorprone.version}</version>
+            </path>
+            <path>
+              <groupId>com.uber.nullaway</groupId>
+              <artifactId>nullaway</artifactId>
+              <version>${nullaway.version}</version>
+            </path>
+          </annotationProcessorPaths>
+        </configuration>
         <executions>
           <execution>
             <id>default-compile</id>
@@ -284,49 +322,32 @@
               </compileSourceRoots>
               <includes>
                 <include>io/balsa/**/*.java</include>
-                <include>*/src/${analyzed.sources}/java/**/*.java</include>
-                <include>*/*/src/${analyzed.sources}/java/**/*.java</include>
+                <include>*/src/main/java/**/*.java</include>
+                <include>*/*/src/main/java/**/*.java</include>
               </includes>
               <excludes>
                 <exclude>**/module-info.java</exclude>
               </excludes>
-              <compilerArgs combine.self="override">
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
-                <arg>-J-Xms1g</arg>
-                <arg>-J${jvm.pages}</arg>
-                <arg>-J-Xlog:pagesize=off</arg>
-                <arg>-J-XX:MetaspaceSize=256m</arg>
-                <arg>-J-XX:ReservedCodeCacheSize=200m</arg>
-                <arg>-Werror</arg>
-                <arg>-XDcompilePolicy=byfile</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <!-- The checks need no class files. -->
-                <arg>--should-stop=ifNoError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne @unused-libraries.txt -XepExcludedPaths:.*/target/generated-.*/.* -Xep:AvoidCommonTypeNames:OFF -Xep:UnnamedVariable:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked -XepOpt:NullAway:JSpecifyMode=true</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              <compilerArgs combine.children="append">
+                <arg>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked -XepOpt:NullAway:JSpecifyMode=true</arg>
               </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
+            </configuration>
+          </execution>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.basedir}/../..</root>
+              </compileSourceRoots>
+              <testIncludes>
+                <include>*/src/test/java/**/*.java</include>
+                <include>*/*/src/test/java/**/*.java</include>
+              </testIncludes>
+              <compilerArgs combine.children="append">
+                <!-- Nothing needs their class files. -->
+                <arg>--should-stop=ifNoError=FLOW</arg>
+                <arg>${errorprone} -Xep:NullAway:OFF</arg>
+              </compilerArgs>
             </configuration>
           </execution>
         </executions>
