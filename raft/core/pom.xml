@@ -15,5 +15,6 @@
 
   <properties>
     <maven.compiler.release>${library.java.version}</maven.compiler.release>
+    <test.classes>concurrent</test.classes>
   </properties>
 </project>

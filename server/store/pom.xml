@@ -13,6 +13,10 @@
   <name>${project.artifactId}</name>
   <description>The replicated key-value store: an ordered map with revisions.</description>
 
+  <properties>
+    <test.classes>concurrent</test.classes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
