@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Installs what the nightly suites need. Sourced by nightly.sh, which runs in the root of the source tree.
+# Installs what tests and linters need. Sourced by scripts that run in the root of the source tree.
 
 tools=$PWD/target/tools
 kubernetes=1.34.3
@@ -10,8 +10,9 @@ provide() {
   for need in "$@"; do
     case $need in
       root) [ "$(id -u)" = 0 ] ;;
-      chromium | conntrack | containerd | debootstrap | dpkg | faketime | gpg | haproxy | iptables | jq | openssl | patroni | podman | runc | catatonit | unzip)
+      chromium | conntrack | containerd | debootstrap | dpkg | faketime | gpg | haproxy | iptables | jq | openssl | patroni | podman | runc | catatonit | shellcheck | unzip)
         from_debian "$need" "$need" ;;
+      training) ./balsa train ;;
       age-keygen) from_debian age-keygen age ;;
       cni) from_debian /usr/lib/cni/bridge containernetworking-plugins ;;
       etcd) from_debian etcd etcd-server ;;
