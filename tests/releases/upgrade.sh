@@ -3,7 +3,7 @@
 #
 #   tests/releases/upgrade.sh [MAVEN_OPTION ...]
 #
-# The release is the newest one with a tag or, before the first tag, the commit that has recorded the first. The current
+# The release is the newest one with a tag, or else 0.1.0, which is commit 3e5a2e0a7. The current
 # commit gets a cluster version that only this test has, and a request that needs it.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
@@ -49,8 +49,8 @@ build() {
 
 shopt -s inherit_errexit
 tag=$(git tag --list --merged HEAD --no-contains HEAD --sort=version:refname 'v*' | sed /-/d | tail -1)
-release=$(git log -1 --format=%H "${tag:-HEAD}" -- "$([ -n "$tag" ] && echo . || echo tests/releases/0.1.0)")
-echo "From ${tag:-the records of 0.1.0}, commit $release"
+release=$(git rev-parse "${tag:-3e5a2e0a7}^{commit}")
+echo "From ${tag:-0.1.0}, commit $release"
 old=$(build "$release" unchanged)
 new=$(build "$(git rev-parse HEAD)" add_next_version)
 exec mvn -B -ntp test -DskipChecks -pl tests/scenarios -am -DexcludedGroups=none -Dtest=UpgradeIT \
