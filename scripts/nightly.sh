@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# Runs the tests that are too long for `mvn verify`, one suite after the other, and prints the results of all suites.
+# Runs the tests that are too long for `.ci/run`, one suite after the other, and prints the results of all suites.
 #
-#   scripts/nightly.sh [OPTION ...] [SUITE ...]    all suites by default
+#   scripts/nightly.sh [OPTION ...] [SUITE ...]    by default those that find new bugs in a night
 #
+#   --release       add the suites that run before a release; they can also be named
 #   --exclude A,B   do not run these suites
 #   --resume        do not run suites that have passed on this commit
 #   --seed N        the seed, to repeat a run (default: random)
@@ -26,28 +27,30 @@ server-seeds    | | ./balsa simulate --seed $seed --seeds $((2000 * scale))
 autopilot-seeds | | ./balsa simulate --autopilot --seed $seed --seeds $((200 * scale))
 backup-seeds    | | ./balsa simulate --backup --seed $seed --seeds $((200 * scale))
 recovery-seeds  | | ./balsa simulate --recovery --seed $seed --seeds $((2000 * scale))
-races           | | tests tests/simulation RacesTest -Drace.interleavings=$((1000 * scale))
-mutants         | | tests tests/simulation MutantsTest -Pmutants -Dsim.first=$seed -Dmutants.every=$((20 / scale))
-fuzz            | | tests server/app,tests/simulation "Mutated*Test,Malformed*Test" -Dmutations.seed=$seed -Dmutations.seconds=$((5 * scale))
 model-seeds     | | tests server/store,raft/testkit ChurnTest,ModelTest,CrashPointsTest,SharedLogFaultsTest -Dsim.first=$seed
-exhaustive      | | tests tests/simulation ExhaustiveSoakTest -Psoak -Dsim.first=$seed -Dsim.seeds=$scale
+races           | | tests tests/simulation RacesTest -Drace.interleavings=$((1000 * scale))
+fuzz            | | tests server/app,tests/simulation "Mutated*Test,Malformed*Test" -Dmutations.seed=$seed -Dmutations.seconds=$((5 * scale))
+planted-bugs    | | tagged "PlantedBugs*Test" -pl tests/simulation -am
+
 chaos           | root ip nft mkfs go | with_porcupine tests tests/scenarios ChaosIT -Dchaos.members=5 -Dchaos.seed=$seed -Dchaos.storage=$(pick same mixed) -Dchaos.seconds=$((90 * scale))
 upgrade         | root ip nft mkfs go | with_porcupine tests/releases/upgrade.sh -Dchaos.seed=$seed -Dupgrade.seconds=$((5 * scale))
 applications    | root ip nft mkfs | tests tests/scenarios HostileApplicationsIT -Dapplications.seed=$seed -Dapplications.seconds=$((60 * scale))
-differential    | etcd | tests/compatibility/differential/run.sh $((20000 * scale)) $seed
-
-static-analysis | | maven compile -pl tests/static-analysis "-Danalyzed.sources=*"
-raft-bugs       | | tagged "PlantedBugs*Test,HostBugsTest,StateFilesBugsTest" -pl tests/simulation -am
-server-bugs     | | tagged "*BugsTest,!PlantedBugs*,!HostBugs*,!StateFilesBugs*,!StorageBugs*,!RecoveryBugs*,!BackupBugs*" -pl tests/simulation -am
-storage-bugs    | | tagged StorageBugsTest,RecoveryBugsTest,BackupBugsTest -pl tests/simulation -am
-overload        | | tagged "**/scenarios/overload/*IT,!EveryLimitIT" -pl tests/scenarios -am
-limits          | | tagged EveryLimitIT -pl tests/scenarios -am
 scenarios       | root mkfs | tagged "**/scenarios/**/*,!**/overload/*,!ChaosIT,!UpgradeIT,!HostileApplicationsIT" -pl tests/scenarios -am -Dscenario.transport=$(pick grpc http tcp)
+overload        | | tagged "**/scenarios/overload/*IT,!EveryLimitIT" -pl tests/scenarios -am
 slow-tests      | chromium | tagged "*Test,*IT,!*Bugs*Test,!RacesTest,!ShedLockKitIT,!**/scenarios/**/*" -T1 -Dfaults.seed=$seed
 documents       | etcd etcdctl jq | tests tests/scenarios DocumentedCommandsIT -Ddocs.pages=.
+differential    | etcd | tests/compatibility/differential/run.sh $((20000 * scale)) $seed
+kubernetes      | go | tests/compatibility/kubernetes/run.sh
+go-client       | go openssl etcd | tests/compatibility/go-client/run.sh
+'
+
+# These give the same result until the protocol, a package, an interface or another project changes.
+release_suites='
+mutants         | | tests tests/simulation MutantsTest -Pmutants -Dsim.first=$seed -Dmutants.every=$((20 / scale))
+exhaustive      | | tests tests/simulation ExhaustiveSoakTest -Psoak -Dsim.first=$seed -Dsim.seeds=$scale
+limits          | | tagged EveryLimitIT -pl tests/scenarios -am
 packages        | root dpkg gpg jq unzip xz | deploy/packages/check.sh
 cgroup          | root etcdctl openssl | tests/compatibility/cgroup/run.sh $(pick 256 1024)
-
 vertx           | | tests integrations/adapters "*OfVertxIT"
 shedlock        | | tests integrations/adapters ShedLockKitIT
 etcdctl         | etcd etcdctl | each tests/compatibility/etcdctl/{commands,members,migrate,recovery,snapshot}.sh
@@ -63,8 +66,6 @@ haproxy         | haproxy etcdctl openssl | tests/compatibility/haproxy/run.sh
 seaweedfs       | weed python openssl age-keygen faketime | tests/compatibility/seaweedfs/run.sh
 h2spec          | go openssl | tests/compatibility/h2spec/run.sh
 grpc-interop    | go | tests/compatibility/grpc-interop/run.sh
-go-client       | go openssl etcd | tests/compatibility/go-client/run.sh
-kubernetes      | go | tests/compatibility/kubernetes/run.sh
 kubeadm         | kubernetes etcdctl ip jq | tests/compatibility/kubeadm/run.sh
 control-plane   | kubernetes etcdctl etcdutl ip jq | tests/compatibility/control-plane/run.sh
 helm            | root kubernetes helm coredns containerd runc cni iptables conntrack catatonit podman xz etcd etcdctl ip jq | tests/compatibility/helm/run.sh
@@ -173,7 +174,8 @@ stop_suite() {
 run() {
   local needs command result started=$SECONDS log=$logs/$1.log tested
   tested=$(commit)
-  IFS='|' read -r _ needs command < <(grep "^$1 " <<<"$suites")
+  IFS='|' read -r _ needs command < <(grep "^$1 " <<<"$suites$release_suites")
+  [[ $command != *tests/compatibility/* ]] || needs+=' training' # These start ./balsa many times.
   rm -f "$logs/$1.result"
   echo "seed=$seed scale=$scale;$command" >"$log"
   # `timeout` leads a process group of its own.
@@ -219,12 +221,18 @@ print_table() {
   echo "$passed of $(wc -w <<<"$names") suites have passed on $(commit), in $((total / 60)) minutes."
 }
 
-names=$(awk 'NF { print $1 }' <<<"$suites")
-selected='' excluded=' ' resume=false seed=$((RANDOM * 32768 + RANDOM)) scale=1 group=''
+names_in() {
+  awk 'NF { print $1 }' <<<"$1"
+}
+
+all=$(names_in "$suites$release_suites")
+names=$(names_in "$suites")
+lists=false selected='' excluded=' ' resume=false seed=$((RANDOM * 32768 + RANDOM)) scale=1 group=''
 while [ $# -gt 0 ]; do
   case $1 in
-    -h | --help) exec sed -n '2,13s/^# \{0,1\}//p' scripts/nightly.sh ;;
-    --list) echo "$names" && exit ;;
+    -h | --help) exec sed -n '2,14s/^# \{0,1\}//p' scripts/nightly.sh ;;
+    --list) lists=true ;;
+    --release) names=$all ;;
     --resume) resume=true ;;
     --long) scale=10 ;;
     --seed) [[ ${2:-} =~ ^[0-9]+$ ]] || usage '--seed needs a number'; seed=$2 && shift ;;
@@ -234,8 +242,12 @@ while [ $# -gt 0 ]; do
   shift
 done
 for name in $selected $excluded; do
-  grep -qxF -- "$name" <<<"$names" || usage "there is no suite or option '$name'"
+  grep -qxF -- "$name" <<<"$all" || usage "there is no suite or option '$name'"
 done
+for name in $selected; do
+  grep -qxF -- "$name" <<<"$names" || names+=$'\n'$name
+done
+! $lists || exec echo "$names"
 
 mkdir -p "$logs"
 trap stop_suite EXIT

@@ -89,6 +89,16 @@ class NightlyScriptIT {
                 .containsPattern("\na +\\w+ +passed +\\d+ s +--seed 42 --long");
     }
 
+    @Test
+    void runsASuiteForReleasesOnlyOnRequest() throws Exception {
+        install("a | | printf a >>target/ran", "r | | printf r >>target/ran");
+        run("mkdir target");
+
+        assertThat(resume("")).isEqualTo("a");
+        assertThat(resume("--release")).isEqualTo("r");
+        assertThat(run("scripts/nightly.sh r").output()).containsPattern("\nr +\\w+ +passed");
+    }
+
     /// Returns the suites that ran.
     private String resume(String options) throws Exception {
         run(": >target/ran; scripts/nightly.sh --resume " + options);
@@ -96,13 +106,20 @@ class NightlyScriptIT {
     }
 
     private void install(String suites) throws Exception {
+        install(suites, "");
+    }
+
+    private void install(String suites, String forReleases) throws Exception {
         var scripts = Files.createDirectory(tree.resolve("scripts"));
         Files.copy(SCRIPTS.resolve("provide.sh"), scripts.resolve("provide.sh"));
-        var table = Matcher.quoteReplacement("\nsuites='\n" + suites + "\n'\n");
+        var table =
+                Matcher.quoteReplacement(
+                        "\nsuites='\n%s\n'\nrelease_suites='\n%s\n'\n"
+                                .formatted(suites, forReleases));
         Files.writeString(
                 scripts.resolve("nightly.sh"),
                 Files.readString(SCRIPTS.resolve("nightly.sh"))
-                        .replaceFirst("\nsuites='[^']+'\n", table));
+                        .replaceFirst("(?s)\nsuites='.*\nrelease_suites='[^']+'\n", table));
         Files.writeString(tree.resolve(".gitignore"), "target\n");
         var result = run("chmod +x scripts/nightly.sh && git init -q && " + COMMIT);
         assertThat(result.exitCode()).as(result.output()).isZero();
