@@ -80,14 +80,17 @@
     <jvm.pages>-XX:-UseLargePages</jvm.pages>
     <!-- "write" reformats the sources; "check" fails if they are not formatted. -->
     <format>check</format>
-    <!-- For a fast inner loop: no format check, no Error Prone, no warnings as errors. -->
+    <!-- The profile "extended" checks the format. So does -Dformat=check. -->
+    <skipFormat>true</skipFormat>
+    <!-- For a build that is only run: warnings are not errors. -->
     <skipChecks>false</skipChecks>
 
     <skipTests>false</skipTests>
-    <!-- Failsafe itself ignores -DskipTests. -->
-    <skipITs>${skipTests}</skipITs>
-    <!-- JUnit tags that scripts/nightly.sh runs. -->
-    <excludedGroups>nightly,soak,mutants</excludedGroups>
+    <skipUnitTests>${skipTests}</skipUnitTests>
+    <!-- The profile "extended" runs the integration tests, except for those tagged "smoke". -->
+    <skipITs>true</skipITs>
+    <!-- JUnit tags that the profile "extended" and scripts/nightly.sh run. -->
+    <excludedGroups>extended,nightly,soak,mutants</excludedGroups>
     <test.timeout>5 m</test.timeout>
     <!-- "concurrent" in modules whose unit tests share no state. -->
     <test.classes>same_thread</test.classes>
@@ -641,6 +644,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.7.0</version>
           <configuration>
+            <skipTests>${skipUnitTests}</skipTests>
             <properties>
               <configurationParameters>
                 ${junit.timeouts}
@@ -807,8 +811,8 @@
     </pluginManagement>
     <plugins>
       <!--
-        Integration tests (*IT) use sockets, processes or a browser. They run after the unit tests,
-        one class after the other, except in tests/integration, which runs classes in parallel.
+        Integration tests (*IT) use sockets, processes or a browser. They run one class after the
+        other, except in tests/integration, which runs classes in parallel.
         See docs/decisions/0039-test-tiers.md.
       -->
       <plugin>
@@ -907,7 +911,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${skipChecks}</skip>
+              <skip>${skipFormat}</skip>
               <executable>${java.home}/bin/java</executable>
               <includePluginDependencies>true</includePluginDependencies>
               <arguments>
@@ -985,6 +989,43 @@
         <module>tests/simulation</module>
       </modules>
     </profile>
+    <!-- All that `mvn verify` leaves out, and nothing that it runs. See scripts/extended-tests.sh. -->
+    <profile>
+      <id>extended</id>
+      <properties>
+        <skipFormat>false</skipFormat>
+        <skipUnitTests>true</skipUnitTests>
+        <!-- Failsafe itself ignores -DskipTests. -->
+        <skipITs>${skipTests}</skipITs>
+        <excludedGroups>smoke,nightly,soak,mutants</excludedGroups>
+      </properties>
+      <modules>
+        <module>tests/static-analysis</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>format</id>
+      <activation>
+        <property>
+          <name>format</name>
+        </property>
+      </activation>
+      <properties>
+        <skipFormat>false</skipFormat>
+      </properties>
+    </profile>
+    <!-- A class that -Dtest names runs with all its tests, except for the nightly ones. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>nightly,soak,mutants</excludedGroups>
+      </properties>
+    </profile>
     <profile>
       <id>arm64</id>
       <activation>
@@ -1057,9 +1098,6 @@
           <name>!skipChecks</name>
         </property>
       </activation>
-      <modules>
-        <module>tests/static-analysis</module>
-      </modules>
       <build>
         <plugins>
           <plugin>

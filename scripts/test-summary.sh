@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Prints the number of tests per module, and the reason for each skipped test, from the JUnit reports.
+# Prints the number of tests per module, the reason for each skipped test, and the slowest classes,
+# from the JUnit reports.
 #
 #   scripts/test-summary.sh [SINCE]    ignores reports older than SINCE, such as 2026-01-31T12:00:00Z
 set -euo pipefail
@@ -22,6 +23,7 @@ find . -path '*-reports/TEST-*.xml' -newer "$since" | sort | xargs awk '
     run[module]++
     class = attribute("classname")
     sub(/.*[.]/, "", class)
+    seconds[module " " class] += attribute("time")
   }
   /^ *<failure/ { failures[module]++ }
   /^ *<error/ { errors[module]++ }
@@ -44,4 +46,11 @@ find . -path '*-reports/TEST-*.xml' -newer "$since" | sort | xargs awk '
           module, run[module], failures[module], errors[module], skipped[module]
     }
     for (reason in reasons) printf "Skipped %d in %s\n", reasons[reason], reason
+    print "\n== The slowest classes, some of which ran at the same time =="
+    for (at = 1; at <= 15; at++) {
+      slowest = ""
+      for (class in seconds) if (slowest == "" || seconds[class] > seconds[slowest]) slowest = class
+      if (slowest != "") printf "%4d s  %s\n", seconds[slowest], slowest
+      delete seconds[slowest]
+    }
   }' /dev/null

@@ -22,6 +22,8 @@ jobs:
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # The linters need the history.
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
@@ -29,6 +31,10 @@ jobs:
           cache: maven
       - uses: stCarolas/setup-maven@v5.1
         with: {maven-version: 3.10.3}
+      - uses: actions/setup-go@v7
+        with: {go-version: "1.27", cache: false}
+      - uses: actions/setup-node@v7
+        with: {node-version: 26}
       - run: sudo apt-get update && sudo apt-get install -y etcd-server
       - run: .ci/run
 
@@ -53,7 +59,7 @@ jobs:
         with: {maven-version: 3.10.3}
       # What Java teams run on their own machines: the library, the embedded member and the JUnit extension.
       - run: >
-          mvn -B -ntp verify -DskipChecks -am
+          mvn -B -ntp verify -DskipITs=false -DskipChecks -am
           -pl examples,integrations/junit,server/embedded,tests/integration
           -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
           -Dit.test=BalsaClusterIT,BankIT,OperationsIT,RaftHostIT,RaftMemberIT,ShardedStoreIT,WindowsIT

@@ -14,6 +14,8 @@
 
   <properties>
     <unpublished>true</unpublished>
+    <skipITs>${skipTests}</skipITs>
+    <it.groups>smoke</it.groups>
   </properties>
 
   <dependencies>
@@ -49,4 +51,25 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <groups>${it.groups}</groups>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <id>extended</id>
+      <properties>
+        <it.groups />
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -90,16 +90,15 @@
 
   <profiles>
     <!--
-      Simulations use every core, so they wait for the tests that have real timeouts, and then
-      print the summary of all tests. The dependencies only order the build.
+      Simulations use every core, so they wait for the integration tests, which have real timeouts.
+      The dependencies only order the build.
     -->
     <profile>
-      <id>last</id>
-      <activation>
-        <property>
-          <name>!test</name>
-        </property>
-      </activation>
+      <id>extended</id>
+      <properties>
+        <skipUnitTests>${skipTests}</skipUnitTests>
+        <groups>extended</groups>
+      </properties>
       <dependencies>
         <dependency>
           <groupId>io.balsa</groupId>
@@ -130,30 +129,6 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>summary</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <skip>${skipTests}</skip>
-                  <executable>${project.basedir}/../../scripts/test-summary.sh</executable>
-                  <arguments>
-                    <argument>${maven.build.timestamp}</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!-- The exhaustive checks with large bounds. -->
     <profile>

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.simulator.cluster.SimulatedServer;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /// A member restarts quickly, and keeps clients away until it can serve them.
+@Tag("extended")
 class RestartTimeTest {
     private static final Duration LONG = Duration.ofSeconds(45);
 

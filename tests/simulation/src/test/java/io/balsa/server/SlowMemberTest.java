@@ -28,6 +28,7 @@ import io.balsa.wire.etcd.WatchCreateRequest;
 import io.balsa.wire.v1.Reason;
 import io.grpc.Status;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /// The clients of a slow member do not notice, or are sent to another.
+@Tag("extended")
 class SlowMemberTest {
     /// A few round trips, and the votes of a handover.
     private static final Duration LATENCY_MAX = ofMillis(20);

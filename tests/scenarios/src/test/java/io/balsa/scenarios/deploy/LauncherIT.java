@@ -107,7 +107,8 @@ class LauncherIT {
                         "28",
                         """
                         case "$* $(cat '%s')" in
-                          *AlwaysActAsServerClassMachine* | *InitiatingHeapOccupancyPercent*) exit 28 ;;
+                          *AlwaysActAsServerClassMachine*) exit 28 ;;
+                          *InitiatingHeapOccupancyPercent*) exit 28 ;;
                         esac
                         exec '%s/bin/java' "$@"
                         """

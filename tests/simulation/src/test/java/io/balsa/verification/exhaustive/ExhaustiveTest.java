@@ -2,6 +2,7 @@ package io.balsa.verification.exhaustive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,6 +18,7 @@ class ExhaustiveTest {
 
     @ParameterizedTest
     @MethodSource("bounds")
+    @Tag("extended")
     void findsNothingInAnyState(Bounds bounds) {
         var report = Exploration.of(bounds);
 

@@ -22,7 +22,7 @@ class HostSimulationTest {
 
     @Test
     void everyGroupStaysSafeUnderFaultsAndRecoversWithoutRequests() {
-        SEEDS.verify(4, List.of(), 1);
+        SEEDS.verify(12, List.of(), 1);
     }
 
     @Test

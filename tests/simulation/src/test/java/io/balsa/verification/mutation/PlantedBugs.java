@@ -146,7 +146,7 @@ final class PlantedBugs {
                                 LIBRARY + "node/snapshot/Download.java",
                                 new Change(
                                         "target.finish();",
-                                        "if (file.name().startsWith(\"/\")) { target.finish(); }"))),
+                                        "if (file.name().startsWith(\"/\")) target.finish();"))),
                 new Case(
                         in(Simulator.HOSTS),
                         "Liveness",

@@ -41,18 +41,19 @@ class RacesTest {
                                             "false")),
                             Scenario.DISK_WRITER,
                             PlantedBug.inNode(
-                                    "a completed write looks for further jobs before it frees the lane",
+                                    "a write looks for further jobs before it frees the lane",
                                     "DiskWriter",
                                     new Change(
                                             "current = null;\n"
                                                     + "        if (isAsynchronous"
                                                     + " && (isFull || !jobs.isEmpty())) {",
                                             "var hasJobs = !jobs.isEmpty(); current = null;"
-                                                    + " if (isAsynchronous && (isFull || hasJobs)) {")),
+                                                    + " if (isAsynchronous"
+                                                    + " && (isFull || hasJobs)) {")),
                             Scenario.VALUE_CACHE,
-                            PlantedBug.inFile(
+                            PlantedBug.inStore(
                                     "a reader does not check that its bytes were still there",
-                                    "server/store/src/main/java/io/balsa/kv/store/files/ValueCache.java",
+                                    "files/ValueCache",
                                     new Change(
                                             "var isIntact = isIntact(position);",
                                             "var isIntact = true;")),

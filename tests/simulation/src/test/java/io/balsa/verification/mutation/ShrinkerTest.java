@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.verification.mutation.PlantedBug.Change;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.function.LongFunction;
 
+@Tag("extended")
 class ShrinkerTest {
     @Test
     void reducesABugThatNeedsNoFaultToOneClientAndAShortStory() throws Exception {

@@ -41,12 +41,12 @@ class ServerSimulationTest {
 
     @Test
     void allPropertiesHoldWithAutopilot() {
-        AUTOPILOT.verify(4, List.of(), 1);
+        AUTOPILOT.verify(16, List.of(), 1);
     }
 
     @Test
     void allPropertiesHoldWithAContinuousBackup() {
-        BACKUP.verify(2, List.of(), 1);
+        BACKUP.verify(10, List.of(), 1);
     }
 
     @Test
@@ -91,6 +91,7 @@ class ServerSimulationTest {
 
     /// Otherwise a failed seed could not be debugged.
     @Test
+    @Tag("extended")
     void aSeedAlwaysGivesTheSameRunWhetherOrNotItIsNarrated() {
         for (var seed = 1; seed <= 10; seed++) {
             assertIsDeterministic(Plan.of(seed));

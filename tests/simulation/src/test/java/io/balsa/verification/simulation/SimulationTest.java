@@ -95,6 +95,7 @@ class SimulationTest {
 
     /// Salted collections and identity hash codes differ between processes, but not within one.
     @Test
+    @Tag("extended")
     void reproducesARunInAnotherProcess() throws IOException, InterruptedException {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var other =

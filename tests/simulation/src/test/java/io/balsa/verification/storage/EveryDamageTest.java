@@ -9,6 +9,7 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.model.EntryId;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -20,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /// Walks through every kind of damage at every place of a stopped member's revision files.
+@Tag("extended")
 class EveryDamageTest {
     private static final int COMMANDS = 44;
     private static final List<Command> LOG = Replica.randomLog(11, COMMANDS);

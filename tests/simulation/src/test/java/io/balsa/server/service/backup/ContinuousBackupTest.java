@@ -47,6 +47,7 @@ import io.balsa.wire.v1.KVServiceGrpc;
 import io.balsa.wire.v1.ReplayRequest;
 import io.grpc.ManagedChannel;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+@Tag("extended")
 class ContinuousBackupTest {
     private static final Map<String, String> BACKUP = Map.of("backup.url", "backups");
 

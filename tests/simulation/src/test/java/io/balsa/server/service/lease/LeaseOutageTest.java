@@ -14,6 +14,7 @@ import io.balsa.wire.etcd.LeaseKeepAliveRequest;
 import io.balsa.wire.etcd.LeaseKeepAliveResponse;
 import io.balsa.wire.etcd.LeaseTimeToLiveRequest;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 
 /// Time in which a lease cannot be renewed is not held against its client.
+@Tag("extended")
 class LeaseOutageTest {
     private static final long LEASE = 7;
     private static final long TTL_SECONDS = 60;

@@ -11,6 +11,7 @@ import io.balsa.server.service.lifecycle.Deployment.Way;
 import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 
 /// Starts a member with its usual settings: in every way, after every history, with its disk in
 /// every state, and with its peers in every state.
+@Tag("extended")
 class EveryStartTest {
     private static final Duration A_WHILE = Duration.ofSeconds(6);
 

@@ -18,6 +18,7 @@ import io.balsa.wire.v1.MemberAddress;
 import io.balsa.wire.v1.RemoveRequest;
 import io.grpc.StatusRuntimeException;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -32,6 +33,7 @@ import java.util.stream.LongStream;
 
 /// Walks every way to remove a member, for every cluster that has a leader: all of them get the
 /// same decision without waiting, and the verdict agrees with it.
+@Tag("extended")
 class EveryRemovalTest {
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
 

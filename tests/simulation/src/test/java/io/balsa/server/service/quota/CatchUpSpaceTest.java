@@ -10,6 +10,7 @@ import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.simulator.cluster.SimulatedServer;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Catching up needs no more disk space than keeping up.
+@Tag("extended")
 class CatchUpSpaceTest {
     /// They take more than half of a disk.
     private static final int KEYS = 230;

@@ -12,6 +12,7 @@ import io.balsa.wire.v1.AddLearnerRequest;
 import io.balsa.wire.v1.AdminServiceGrpc;
 import io.balsa.wire.v1.MemberAddress;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 
 /// The history fills the disk of one follower. The others have space, so there is no `NOSPACE`.
+@Tag("extended")
 class FullFollowerTest {
     private static final long DISK_BYTES = 4 << 20;
     private static final int ROUNDS = 800;

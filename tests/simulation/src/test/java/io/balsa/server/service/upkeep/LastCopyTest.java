@@ -8,6 +8,7 @@ import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.simulator.cluster.SimulatedServer;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// A member that starts with damaged files deletes no revision file that may be the last copy.
+@Tag("extended")
 class LastCopyTest {
     private static final int KEYS = 200;
     private static final Map<String, String> SMALL_FILES =
