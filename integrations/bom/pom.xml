@@ -9,7 +9,7 @@
   -->
   <groupId>io.balsa</groupId>
   <artifactId>balsa-bom</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>balsa-bom</name>
   <description>One version for all parts of Balsa.</description>
