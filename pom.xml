@@ -111,7 +111,7 @@
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=200m</test.jvm>
     <argLine>--enable-native-access=${test.native.access} ${test.jvm} ${jvm.pages} -Xlog:pagesize=off "-Dbalsa.root=${maven.multiModuleProjectDirectory}"</argLine>
 
-    <!-- "true" in modules that are not published: tests, examples, benchmarks. -->
+    <!-- "true" in modules that are not published, because no application depends on them. -->
     <unpublished>false</unpublished>
     <maven.install.skip>${unpublished}</maven.install.skip>
     <maven.deploy.skip>${unpublished}</maven.deploy.skip>

@@ -132,11 +132,6 @@
         <artifactId>balsa-app</artifactId>
         <version>${project.version}</version>
       </dependency>
-      <dependency>
-        <groupId>io.balsa</groupId>
-        <artifactId>balsa-server-testkit</artifactId>
-        <version>${project.version}</version>
-      </dependency>
     </dependencies>
   </dependencyManagement>
 

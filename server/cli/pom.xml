@@ -14,6 +14,8 @@
   <description>The command line: balsa.</description>
 
   <properties>
+    <!-- It is part of the packages, and no application depends on it. -->
+    <unpublished>true</unpublished>
     <!-- tests/integration runs them, so that dependent modules need not wait. -->
     <skipITs>true</skipITs>
     <test.classes>concurrent</test.classes>

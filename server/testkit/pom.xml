@@ -14,6 +14,7 @@
   <description>Clusters for tests: real members, or simulated ones with faults drawn from a seed.</description>
 
   <properties>
+    <unpublished>true</unpublished>
     <test.classes>concurrent</test.classes>
   </properties>
 
