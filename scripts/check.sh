@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks what a change touches, as a quick stand-in for `mvn verify`.
+# Checks what a change touches, as a quick stand-in for `.ci/run`.
 #
 #   scripts/check.sh [--list] [COMMIT]    the changes since COMMIT; by default those that are not committed
 #
@@ -57,6 +57,6 @@ fi
 modules=$(sed 's|/src/test/.*||' <<<"$files" | sort -u | paste -sd, -)
 classes=$(sed 's|.*/src/test/java/||' <<<"$files" | paste -sd, -)
 
-mvn -B -ntp -q -N validate
+mvn -B -ntp -q -N validate -Dformat=check
 mvn -B -ntp -q test -DskipChecks -pl "$modules" -am -Dtest="$classes" -Dsurefire.failIfNoSpecifiedTests=false -Dsim.seeds=3
 echo Passed.

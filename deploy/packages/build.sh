@@ -170,7 +170,10 @@ make_chart() {
   archive chart balsa | gzip --no-name >"$out/$name.tgz"
 }
 
+echo 'Making the tarballs …' >&2
 make_tarballs
+echo 'Making the Debian package …' >&2
 make_debian_package
+echo 'Making the image and the chart …' >&2
 make_image
 make_chart

@@ -493,7 +493,7 @@ public final class DataDirectory implements AutoCloseable {
                                     + " cluster with the build that wrote it, and run that"
                                     + " build's 'balsa snapshot save FILE'. Then run this build's"
                                     + " 'balsa restore FILE' with an empty directory. If you"
-                                    + " embed the Raft library, see its changelog")
+                                    + " embed the Raft library, see the changelog")
                             .formatted(file));
         }
 
