@@ -338,6 +338,9 @@ public final class GrpcProtocol implements TransportProtocol {
                     PrintableText.brief(
                             Objects.requireNonNullElse(
                                     status.getDescription(), status.getCode().toString()));
+            if (ConnectionPreface.isMismatch(reason)) {
+                return Disconnect.rejection(reason); // gRPC reports any GOAWAY as UNAVAILABLE.
+            }
             var isUnavailable = trailers.containsKey(ConnectMethod.UNAVAILABLE);
             return status.getCode() == Status.Code.UNAVAILABLE && !isUnavailable
                     ? Disconnect.network(reason)

@@ -1,5 +1,7 @@
 package io.balsa.raft.http;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.PeerAddress;
@@ -39,6 +41,10 @@ class MixedProtocolsIT {
                 var _ = open(dialling, ONE, Map.of(TWO, at(two)))) {
             lines.await("member 2 at", "is unreachable", REMEDY);
             lines.await("closed a connection to the peer port", "it speaks " + heard, REMEDY);
+
+            assertThat(lines.with("waiting for member", REMEDY))
+                    .as("a mismatch that is taken for a member that has not started yet")
+                    .isEmpty();
         }
     }
 

@@ -50,6 +50,12 @@ public enum ConnectionPreface implements ProtocolDetector {
         return received.getByte(received.readerIndex()) == TLS_HANDSHAKE;
     }
 
+    /// Whether the other side has closed a connection with this reason because it uses another
+    /// protocol.
+    public static boolean isMismatch(String reason) {
+        return reason.contains(REMEDY);
+    }
+
     /// Accepts only members.
     @Override
     public Verdict detect(ByteBuf received) {
