@@ -106,9 +106,10 @@
     <test.native.access>ALL-UNNAMED</test.native.access>
     <!--
       Most tests finish before the optimizing JIT compiler would pay off. The two sizes avoid full
-      collections while classes are loaded and compiled.
+      collections while classes are loaded and compiled. The JDK's TLS keeps each private key in a
+      key store, whose encryption would take longer than the handshake.
     -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=200m</test.jvm>
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=200m -Dkeystore.pkcs12.keyPbeIterationCount=1</test.jvm>
     <argLine>--enable-native-access=${test.native.access} ${test.jvm} ${jvm.pages} -Xlog:pagesize=off "-Dbalsa.root=${maven.multiModuleProjectDirectory}"</argLine>
 
     <!-- "true" in modules that are not published, because no application depends on them. -->

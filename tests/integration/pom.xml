@@ -206,6 +206,19 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <properties>
+            <configurationParameters>
+              ${junit.timeouts}
+              junit.jupiter.execution.parallel.enabled = true
+              junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
+              junit.jupiter.execution.parallel.config.strategy = fixed
+              junit.jupiter.execution.parallel.config.fixed.parallelism = ${it.parallelism}
+              junit.jupiter.execution.parallel.mode.classes.default = concurrent
+              junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
+            </configurationParameters>
+          </properties>
+        </configuration>
         <executions>
           <execution>
             <id>default</id>
@@ -217,17 +230,6 @@
                 <exclude>**/*$*</exclude>
                 <exclude>WindowsIT</exclude>
               </excludes>
-              <properties>
-                <configurationParameters>
-                  ${junit.timeouts}
-                  junit.jupiter.execution.parallel.enabled = true
-                  junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
-                  junit.jupiter.execution.parallel.config.strategy = fixed
-                  junit.jupiter.execution.parallel.config.fixed.parallelism = ${it.parallelism}
-                  junit.jupiter.execution.parallel.mode.classes.default = concurrent
-                  junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
-                </configurationParameters>
-              </properties>
             </configuration>
           </execution>
           <!-- With the JDK's TLS, as on a platform without BoringSSL. -->

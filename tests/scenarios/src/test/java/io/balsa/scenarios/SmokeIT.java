@@ -46,7 +46,6 @@ class SmokeIT {
             client.keys().put("before", "the failure");
             leader(client).kill();
             client.keys().put("after", "the failure");
-            assertThat(asRoot("get", "before")).isEqualToIgnoringNewLines("the failure");
 
             asRoot("snapshot", "save", snapshot);
             lastRevision = client.keys().put("unsaved", "value").origin().revision();

@@ -19,6 +19,7 @@ import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
 import io.grpc.StatusRuntimeException;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /// Flips a bit of a stopped member's files, and starts it again.
+@Tag("extended")
 class CorruptDataTest {
     private static final ByteString VALUE = ByteString.copyFrom(new byte[20_000]);
     private static final int KEYS = 80;

@@ -24,7 +24,14 @@ class PlantedBugsTest {
 
     @ParameterizedTest
     @MethodSource("bugsAndRaces")
-    void stillAppliesToTheSourceAndCompiles(PlantedBug bug) {
+    void stillAppliesToTheSource(PlantedBug bug) {
+        assertThatNoException().isThrownBy(bug::source);
+    }
+
+    @Tag("extended")
+    @ParameterizedTest
+    @MethodSource("bugsAndRaces")
+    void stillCompiles(PlantedBug bug) {
         assertThatNoException().isThrownBy(() -> PatchedClassLoader.of(bug));
     }
 

@@ -35,6 +35,12 @@ class ServerSimulationTest {
     }
 
     @Test
+    void allPropertiesHold() {
+        seeds(Plan::of, "").verify(60, List.of(), 1);
+    }
+
+    @Test
+    @Tag("extended")
     void allPropertiesHoldInTheSituationsThatMatter() {
         seeds(Plan::of, "").verify(200, RequiredSituations.all().toList(), 1);
     }

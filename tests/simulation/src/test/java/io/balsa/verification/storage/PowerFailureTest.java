@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.store.command.Command;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -13,6 +14,7 @@ import java.util.List;
 
 /// The power fails during each I/O call in turn, and tears what was not synced. Or the process is
 /// killed there, and the power fails once the next one is done.
+@Tag("extended")
 class PowerFailureTest {
     private static final int COMMANDS = 120;
 

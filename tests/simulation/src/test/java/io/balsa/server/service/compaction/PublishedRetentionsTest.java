@@ -21,6 +21,7 @@ import java.util.Map;
 
 /// Runs traffic for several compaction periods, with each retention that a configuration in
 /// `tests/compatibility/configurations` has, and expects etcd's timing.
+@Tag("extended")
 class PublishedRetentionsTest {
     private static final int STEPS_PER_PERIOD = 4;
 

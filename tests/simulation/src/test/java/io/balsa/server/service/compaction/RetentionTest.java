@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 
 /// Only a client's compaction or the retention removes history.
+@Tag("extended")
 class RetentionTest {
     private static final String MEGABYTE = "x".repeat(1_000_000);
     private static final String SMALL = "x".repeat(10_000);

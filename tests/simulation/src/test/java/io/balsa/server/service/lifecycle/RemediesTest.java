@@ -17,6 +17,7 @@ import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import java.util.stream.IntStream;
 
 /// Follows the advice that a member gives when it cannot go on, and arrives at a cluster that
 /// serves.
+@Tag("extended")
 class RemediesTest {
     private static final Duration A_WHILE = Duration.ofSeconds(10);
 

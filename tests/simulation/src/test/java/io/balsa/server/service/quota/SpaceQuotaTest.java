@@ -19,6 +19,7 @@ import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.MemberRemoveRequest;
 import io.balsa.wire.v1.ClusterHealth;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 
 /// `NOSPACE` comes before a majority's heap or disk is exhausted, says why, and ends by itself.
+@Tag("extended")
 class SpaceQuotaTest {
     private static final String FULL =
             "RESOURCE_EXHAUSTED: etcdserver: mvcc: database space exceeded";

@@ -24,6 +24,7 @@ import io.balsa.wire.etcd.TxnRequest;
 import io.balsa.wire.etcd.WatchCreateRequest;
 import io.balsa.wire.v1.ClusterHealth.Problem.Kind;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /// Damage costs at most the values of which no member has an intact copy.
+@Tag("extended")
 class DamagedValuesTest {
     private static final int KEYS = 60;
 

@@ -9,6 +9,7 @@ import io.balsa.server.VirtualMembers;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.grpc.StatusRuntimeException;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /// Members clean, scrub and repair their revision files by themselves.
+@Tag("extended")
 class UpkeepTest {
     private static final int FILE_BYTES = 64 << 10;
     private static final int KEYS = 200;
