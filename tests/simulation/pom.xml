@@ -98,6 +98,8 @@
       <properties>
         <skipUnitTests>${skipTests}</skipUnitTests>
         <groups>extended</groups>
+        <!-- In a run of minutes, the optimizing JIT compiler pays off for the hottest methods. -->
+        <test.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000 -XX:Tier4CompileThreshold=80000</test.jvm>
       </properties>
       <dependencies>
         <dependency>
