@@ -3,6 +3,7 @@
 # TypeScript checker on those of the console. A file of 0.1.0 is exempt, also if it has been moved.
 #
 # It installs a linter into target/tools once there is a file for it. Maven checks the Java sources.
+# shellcheck disable=SC2317,SC2329 # The lint_ functions are called by a computed name.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/provide.sh

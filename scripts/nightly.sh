@@ -21,7 +21,7 @@ timeout_seconds=1800
 # NAME | NEEDS | COMMAND. Every budget of seeds or seconds is here, multiplied by `scale`.
 # Tests with real timeouts do not share the cores with other modules: hence -T1.
 suites='
-simulation      | | seeds "SimulationTest#*Faults*+*Corruption+*Files*" $((300 * scale))
+simulation      | | seeds "SimulationTest#*CommonSituations+*Corruption+*Files*" $((300 * scale))
 host-seeds      | | seeds "HostSimulationTest#everyGroup*" $((200 * scale))
 server-seeds    | | ./balsa simulate --seed $seed --seeds $((2000 * scale))
 autopilot-seeds | | ./balsa simulate --autopilot --seed $seed --seeds $((200 * scale))

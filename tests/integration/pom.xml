@@ -14,6 +14,8 @@
 
   <properties>
     <unpublished>true</unpublished>
+    <!-- The rules for the architecture and the documents are static checks, as the format is. -->
+    <unit.tests>**/*Test, !io/balsa/architecture/*</unit.tests>
     <!-- Classes at a time. These tests mostly wait for elections and timeouts. -->
     <it.parallelism>6</it.parallelism>
     <windows.rules>-Djava.nio.file.spi.DefaultFileSystemProvider=io.balsa.windows.WindowsRules</windows.rules>
@@ -205,6 +207,15 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <includes>
+            <include>${unit.tests}</include>
+          </includes>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <properties>
@@ -280,6 +291,13 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>extended</id>
+      <properties>
+        <skipUnitTests>${skipTests}</skipUnitTests>
+        <unit.tests>io/balsa/architecture/*Test</unit.tests>
+      </properties>
+    </profile>
     <profile>
       <id>on-windows</id>
       <activation>

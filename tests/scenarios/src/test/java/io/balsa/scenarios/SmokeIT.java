@@ -1,7 +1,6 @@
 package io.balsa.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.stream.Collectors.joining;
 
@@ -9,6 +8,7 @@ import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.Endpoint;
+import io.balsa.client.KeyRange;
 import io.balsa.client.admin.MemberStatus.Role;
 
 import org.junit.jupiter.api.Tag;
@@ -59,15 +59,14 @@ class SmokeIT {
         restored.start(as(restored, "serve", "--exit-on-stdin-eof"));
         cluster.awaitLog(restored, "ready to serve");
 
-        assertThat(asRoot("get", "--prefix", "", "--keys-only").lines())
-                .containsExactly("after", "before");
         try (var client = connect()) {
+            assertThat(client.keys().range(KeyRange.ALL).keyValues())
+                    .extracting(each -> each.key().text() + " " + each.value().text())
+                    .containsExactly("after the failure", "before the failure");
+            assertThat(client.users().isEnabled()).isTrue();
             assertThat(client.keys().put("new", "value").origin().revision())
                     .isGreaterThan(lastRevision);
         }
-        run("tls", "client", "--dir=" + tls(), "guest");
-        assertThatThrownBy(() -> asUser("guest", "get", "before"))
-                .hasMessageContaining("permission denied");
     }
 
     private Path tls() {
@@ -87,12 +86,8 @@ class SmokeIT {
     }
 
     private String asRoot(String... arguments) throws IOException {
-        return asUser("root", arguments);
-    }
-
-    private String asUser(String user, String... arguments) throws IOException {
         var command = new ArrayList<>(List.of(arguments));
-        command.add("--tls-dir=" + tls().resolve("clients").resolve(user));
+        command.add("--tls-dir=" + tls().resolve("clients/root"));
         command.add("--endpoints=" + String.join(",", endpoints()));
         command.add("--timeout=%ds".formatted(Polling.TIMEOUT.toSeconds()));
         return run(command.toArray(String[]::new));

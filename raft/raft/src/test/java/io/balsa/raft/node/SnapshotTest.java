@@ -11,6 +11,8 @@ import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +20,7 @@ import java.util.concurrent.CountDownLatch;
 
 /// Checks that members take snapshots, drop the entries that these cover, and restore their state
 /// from them.
+@Execution(ExecutionMode.CONCURRENT) // Its tests mostly wait.
 class SnapshotTest {
     @TempDir private Path directory;
 

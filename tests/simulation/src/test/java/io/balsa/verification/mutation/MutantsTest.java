@@ -73,6 +73,7 @@ class MutantsTest {
 
     /// A reason for a mutant that no longer exists must be deleted.
     @Test
+    @Tag("extended")
     void listsOnlyExistingMutantsAsEquivalent() throws Exception {
         var names = Mutants.all().stream().map(Mutant::name).toList();
 

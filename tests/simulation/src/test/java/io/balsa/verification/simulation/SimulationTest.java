@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -27,6 +28,13 @@ class SimulationTest {
     @Test
     @Timeout(value = 1, unit = HOURS)
     void staysSafeUnderFaultsAndRecoversOnceTheyEnd() {
+        seeds(BALSA, "faults").verify(60, List.of(), 1);
+    }
+
+    @Test
+    @Tag("extended")
+    @Timeout(value = 1, unit = HOURS)
+    void meetsTheCommonSituations() {
         seeds(BALSA, "faults").verify(150, RequiredCoverage.common(), 1);
     }
 

@@ -18,6 +18,7 @@ import io.balsa.server.service.watch.WatchStream.WatchOptions;
 import io.balsa.server.service.watch.WatchStream.WatchOptions.Filter;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -32,6 +33,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
 /// Runs the hub on the test's thread, one turn at a time.
+@Order(1) // The slowest class starts first.
 class WatchHubTest {
     private Ledger ledger = new Ledger(1 << 30);
     private final LoggedChanges changes = new LoggedChanges();
