@@ -995,6 +995,7 @@
       <id>extended</id>
       <properties>
         <skipFormat>false</skipFormat>
+        <assembly.skipAssembly>true</assembly.skipAssembly>
         <skipUnitTests>true</skipUnitTests>
         <!-- Failsafe itself ignores -DskipTests. -->
         <skipITs>${skipTests}</skipITs>

@@ -17,4 +17,11 @@ esac
 provide chromium </dev/null || echo 'The tests of the web console will be skipped.'
 provide etcd </dev/null || echo 'The Java client will not be tested against etcd.'
 scripts/lint.sh
-exec mvn -B -ntp verify -Pextended "$@"
+
+# Error Prone skips the tests that are as in 0.1.0. The nightly run analyzes those too.
+changed=$(
+  { git diff --name-only 3e5a2e0a7 && git ls-files --others --exclude-standard; } |
+    sed -n 's|.*/src/test/.*/\(.*\.java\)$|\1|p' | paste -sd '|' -
+)
+# One thread more than usual, for the simulations that run in the background.
+exec mvn -B -ntp -T5 verify -Pextended -Danalyzed.tests="$changed" "$@"

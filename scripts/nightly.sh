@@ -30,6 +30,7 @@ recovery-seeds  | | ./balsa simulate --recovery --seed $seed --seeds $((2000 * s
 model-seeds     | | tests server/store,raft/testkit ChurnTest,ModelTest,CrashPointsTest,SharedLogFaultsTest -Dsim.first=$seed
 races           | | tests tests/simulation RacesTest -Drace.interleavings=$((1000 * scale))
 fuzz            | | tests server/app,tests/simulation "Mutated*Test,Malformed*Test" -Dmutations.seed=$seed -Dmutations.seconds=$((5 * scale))
+static-analysis | | maven test-compile -Pextended -pl tests/static-analysis
 planted-bugs    | | tagged "PlantedBugs*Test" -pl tests/simulation -am
 
 chaos           | root ip nft mkfs go | with_porcupine tests tests/scenarios ChaosIT -Dchaos.members=5 -Dchaos.seed=$seed -Dchaos.storage=$(pick same mixed) -Dchaos.seconds=$((90 * scale))

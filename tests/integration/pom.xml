@@ -258,7 +258,8 @@
               <includes>
                 <include>io/balsa/tls/**/*Test</include>
                 <include>*Tls*IT</include>
-                <include>Secured*IT</include>
+                <include>SecuredIT</include>
+                <include>SecuredServerIT</include>
                 <include>Certificate*IT</include>
                 <include>PeerVerificationIT</include>
                 <include>SourceAddressGateTest</include>

@@ -89,48 +89,22 @@
   </dependencies>
 
   <profiles>
-    <!--
-      Simulations use every core, so they wait for the integration tests, which have real timeouts.
-      The dependencies only order the build.
-    -->
     <profile>
       <id>extended</id>
       <properties>
         <skipUnitTests>${skipTests}</skipUnitTests>
         <groups>extended</groups>
         <!-- In a run of minutes, the optimizing JIT compiler pays off for the hottest methods. -->
-        <test.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000 -XX:Tier4CompileThreshold=80000</test.jvm>
+        <jit.options>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000 -XX:Tier4CompileThreshold=80000</jit.options>
+        <!--
+          The integration tests have real timeouts, but often wait. So on Linux these threads run at
+          nice 19, and get only the time that is left. A test may starve for minutes.
+        -->
+        <priority.options>-XX:-PrintWarnings -XX:ThreadPriorityPolicy=1 -XX:JavaPriority5_To_OSPriority=19</priority.options>
+        <test.timeout>30 m</test.timeout>
+        <!-- The seeds continue behind those of `mvn verify`. -->
+        <test.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=256m ${jit.options} ${priority.options} -Dsim.first=61</test.jvm>
       </properties>
-      <dependencies>
-        <dependency>
-          <groupId>io.balsa</groupId>
-          <artifactId>balsa-integration</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.balsa</groupId>
-          <artifactId>balsa-scenarios</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.balsa</groupId>
-          <artifactId>balsa-benchmarks</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.balsa</groupId>
-          <artifactId>balsa-examples</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
     </profile>
     <!-- The exhaustive checks with large bounds. -->
     <profile>

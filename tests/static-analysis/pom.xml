@@ -14,7 +14,9 @@
 
   <properties>
     <unpublished>true</unpublished>
-    <errorprone>-Xplugin:ErrorProne @unused-libraries.txt -XepExcludedPaths:.*/target/generated-.*/.* -Xep:AvoidCommonTypeNames:OFF -Xep:UnnamedVariable:OFF</errorprone>
+    <!-- A regular expression for the file names of the tests to analyze. -->
+    <analyzed.tests>.*</analyzed.tests>
+    <errorprone>-Xplugin:ErrorProne @unused-libraries.txt -Xep:AvoidCommonTypeNames:OFF -Xep:UnnamedVariable:OFF</errorprone>
   </properties>
 
   <!--
@@ -335,7 +337,7 @@
                 <exclude>**/module-info.java</exclude>
               </excludes>
               <compilerArgs combine.children="append">
-                <arg>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked -XepOpt:NullAway:JSpecifyMode=true</arg>
+                <arg>${errorprone} -XepExcludedPaths:.*/target/generated-.*/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked -XepOpt:NullAway:JSpecifyMode=true</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -352,7 +354,7 @@
               <compilerArgs combine.children="append">
                 <!-- Nothing needs their class files. -->
                 <arg>--should-stop=ifNoError=FLOW</arg>
-                <arg>${errorprone} -Xep:NullAway:OFF</arg>
+                <arg>${errorprone} -XepExcludedPaths:(?!.*/(${analyzed.tests})$).* -Xep:NullAway:OFF</arg>
               </compilerArgs>
             </configuration>
           </execution>

@@ -112,7 +112,8 @@ class ExpiryWarningsTest {
     }
 
     private List<String> ofMember() {
-        return lines.all().stream().filter(line -> line.contains("CN=member")).toList();
+        var own = "CN=member in " + directory; // Other classes write to the same log meanwhile.
+        return lines.all().stream().filter(line -> line.contains(own)).toList();
     }
 
     private Credentials with(Duration validity) throws Exception {

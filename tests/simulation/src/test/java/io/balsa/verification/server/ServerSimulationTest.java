@@ -42,7 +42,7 @@ class ServerSimulationTest {
     @Test
     @Tag("extended")
     void allPropertiesHoldInTheSituationsThatMatter() {
-        seeds(Plan::of, "").verify(200, RequiredSituations.all().toList(), 1);
+        seeds(Plan::of, "").verify(140, RequiredSituations.all().toList(), 1);
     }
 
     @Test

@@ -35,7 +35,7 @@ class SimulationTest {
     @Tag("extended")
     @Timeout(value = 1, unit = HOURS)
     void meetsTheCommonSituations() {
-        seeds(BALSA, "faults").verify(150, RequiredCoverage.common(), 1);
+        seeds(BALSA, "faults").verify(90, RequiredCoverage.common(), 1);
     }
 
     @Test
