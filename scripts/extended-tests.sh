@@ -18,10 +18,13 @@ provide chromium </dev/null || echo 'The tests of the web console will be skippe
 provide etcd </dev/null || echo 'The Java client will not be tested against etcd.'
 scripts/lint.sh
 
+# Prints the file names of the test sources among the paths that it reads.
+test_names() {
+  sed -n 's|.*/src/test/.*/\(.*\.java\)$|\1|p' | sort -u
+}
+
 # Error Prone skips the tests that are as in 0.1.0. The nightly run analyzes those too.
-changed=$(
-  { git diff --name-only 3e5a2e0a7 && git ls-files --others --exclude-standard; } |
-    sed -n 's|.*/src/test/.*/\(.*\.java\)$|\1|p' | paste -sd '|' -
-)
+changed=$({ git diff --name-only 3e5a2e0a7 && git ls-files --others --exclude-standard; } | test_names)
+unchanged=$(git ls-files | test_names | comm -23 - <(echo "$changed") | paste -sd '|' -)
 # One thread more than usual, for the simulations that run in the background.
-exec mvn -B -ntp -T5 verify -Pextended -Danalyzed.tests="$changed" "$@"
+exec mvn -B -ntp -T5 verify -Pextended -Dunchanged.tests="$unchanged" "$@"

@@ -14,8 +14,8 @@
 
   <properties>
     <unpublished>true</unpublished>
-    <!-- A regular expression for the file names of the tests to analyze. -->
-    <analyzed.tests>.*</analyzed.tests>
+    <!-- A regular expression for the file names of tests that need no analysis. -->
+    <unchanged.tests>none</unchanged.tests>
     <errorprone>-Xplugin:ErrorProne @unused-libraries.txt -Xep:AvoidCommonTypeNames:OFF -Xep:UnnamedVariable:OFF</errorprone>
   </properties>
 
@@ -354,7 +354,7 @@
               <compilerArgs combine.children="append">
                 <!-- Nothing needs their class files. -->
                 <arg>--should-stop=ifNoError=FLOW</arg>
-                <arg>${errorprone} -XepExcludedPaths:(?!.*/(${analyzed.tests})$).* -Xep:NullAway:OFF</arg>
+                <arg>${errorprone} -XepExcludedPaths:.*/(${unchanged.tests}) -Xep:NullAway:OFF</arg>
               </compilerArgs>
             </configuration>
           </execution>

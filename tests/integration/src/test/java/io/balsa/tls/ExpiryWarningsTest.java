@@ -7,6 +7,7 @@ import io.balsa.raft.testkit.certificate.TestAuthority;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 
 /// Checks the warnings about certificates that expire soon.
+@Isolated("it reads the log")
 class ExpiryWarningsTest {
     @RegisterExtension private final CapturedLog lines = new CapturedLog(ExpiryWarnings.class);
 
@@ -112,8 +114,7 @@ class ExpiryWarningsTest {
     }
 
     private List<String> ofMember() {
-        var own = "CN=member in " + directory; // Other classes write to the same log meanwhile.
-        return lines.all().stream().filter(line -> line.contains(own)).toList();
+        return lines.all().stream().filter(line -> line.contains("CN=member")).toList();
     }
 
     private Credentials with(Duration validity) throws Exception {

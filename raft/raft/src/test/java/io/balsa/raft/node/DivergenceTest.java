@@ -29,6 +29,7 @@ import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ import java.util.concurrent.TimeUnit;
 
 /// Checks that members with different states notice it, whatever the cause, and that the one that
 /// differs from the others stops.
+@Order(1) // Slow classes start first.
 class DivergenceTest {
     /// The first member keeps leading even if a busy machine pauses.
     private static final Timing TIMING = new Timing(50_000_000, 3_000_000_000L, 4_000_000_000L);

@@ -16,6 +16,7 @@ import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 
 /// Checks that a member that needs purged entries gets a snapshot instead, whatever interrupts the
 /// transfer.
+@Order(1) // Slow classes start first.
 class SnapshotTransferTest {
     private static final int WORDS = 3_000;
 

@@ -11,6 +11,7 @@ import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogWrite;
 import io.balsa.server.config.ServerConfig.LogKind;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
+@Order(1) // Slow classes start first.
 class LogDirectoriesTest {
     private static final EntryId BASE = new EntryId(2, 40);
     private static final Ballot BALLOT = new Ballot(3, MemberId.of(2));

@@ -8,6 +8,7 @@ import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 
 import java.io.IOException;
 
+@Order(1) // Slow classes start first.
 class DiskSnapshotsCrashTest extends SnapshotStoreCrashContract {
     /// When the store is open, it has deleted all useless files, whatever happened before.
     @Override

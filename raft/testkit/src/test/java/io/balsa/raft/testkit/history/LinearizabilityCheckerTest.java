@@ -6,6 +6,7 @@ import io.balsa.raft.testkit.history.Register.Action;
 import io.balsa.raft.testkit.history.Register.Result;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -16,6 +17,7 @@ import java.util.SplittableRandom;
 
 /// Checks histories that are drawn in comments: one line for each client, with time from left to
 /// right.
+@Order(1) // Slow classes start first.
 class LinearizabilityCheckerTest {
     private static final long STEPS_MAX = 1_000_000;
 

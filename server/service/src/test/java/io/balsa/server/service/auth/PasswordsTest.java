@@ -7,12 +7,14 @@ import io.balsa.server.service.admission.Requester;
 import io.balsa.server.service.runtime.TestRuntime;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
+@Order(1) // Slow classes start first.
 class PasswordsTest {
 
     private final AtomicLong now = new AtomicLong();

@@ -33,7 +33,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
 /// Runs the hub on the test's thread, one turn at a time.
-@Order(1) // The slowest class starts first.
+@Order(1) // Slow classes start first.
 class WatchHubTest {
     private Ledger ledger = new Ledger(1 << 30);
     private final LoggedChanges changes = new LoggedChanges();
