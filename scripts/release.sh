@@ -64,9 +64,18 @@ deploy/packages/build.sh deploy/packages/target/unchecked "$out"
 echo 'Making the bundle for Maven Central …' >&2
 cd target/maven
 find . -name 'maven-metadata.xml*' -delete
+jar_date=$(sed -n 's|.*<project.build.outputTimestamp>\(.*\)<.*|\1|p' ../../pom.xml)
+# Central wants javadoc for every jar, and accepts a placeholder for one that has no API of its own.
+echo 'See the javadoc of balsa-raft, balsa-client and balsa-embedded.' >../README
+for sources in io/balsa/*/*/*-sources.jar; do
+  javadoc=${sources%-sources.jar}-javadoc.jar
+  if [ ! -e "$javadoc" ]; then
+    "$JAVA_HOME/bin/jar" --create --no-manifest --date "$jar_date" --file "$javadoc" -C .. README
+    for hash in md5 sha1; do "${hash}sum" <"$javadoc" | cut -d ' ' -f 1 >"$javadoc.$hash"; done
+  fi
+done
 find . -name '*.jar' -o -name '*.pom' | while read -r file; do sign "$file"; done
 find io -type f | LC_ALL=C sort >../files
-jar_date=$(sed -n 's|.*<project.build.outputTimestamp>\(.*\)<.*|\1|p' ../../pom.xml)
 "$JAVA_HOME/bin/jar" --create --no-manifest --no-compress --date "$jar_date" --file "$out/balsa-$version-maven.zip" @../files
 
 cd "$out"

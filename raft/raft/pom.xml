@@ -14,6 +14,8 @@
   <description>The Raft library, on the application's own Netty and protobuf. Prefer balsa-raft.</description>
 
   <properties>
+    <!-- balsa-raft has the javadoc of the API. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.compiler.release>${library.java.version}</maven.compiler.release>
     <!-- "fallthrough" and "serial" warn about the code that protoc generates. -->
     <lint>all,-fallthrough,-serial,-try,-processing,-missing-explicit-ctor,-path,-requires-automatic,-requires-transitive-automatic</lint>

@@ -14,6 +14,8 @@
   <description>Balsa's gRPC contracts and the stubs generated from them.</description>
 
   <properties>
+    <!-- Applications need this jar, but do not call it. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- Clients may run on an older Java than the server. -->
     <maven.compiler.release>17</maven.compiler.release>
     <lint>none</lint>

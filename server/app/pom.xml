@@ -14,6 +14,8 @@
   <description>Configuration, client APIs and the wiring of a member.</description>
 
   <properties>
+    <!-- Applications need this jar, but do not call it. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- tests/integration runs them, so that dependent modules need not wait. -->
     <skipITs>true</skipITs>
     <test.classes>concurrent</test.classes>

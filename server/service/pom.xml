@@ -14,6 +14,8 @@
   <description>All that a member decides, on the clocks, threads and disks that it is given.</description>
 
   <properties>
+    <!-- Applications need this jar, but do not call it. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- "fallthrough" and "serial" warn about the code that protoc generates. -->
     <lint>all,-fallthrough,-serial,-try,-processing,-missing-explicit-ctor,-path,-requires-automatic,-requires-transitive-automatic</lint>
     <test.classes>concurrent</test.classes>

@@ -14,6 +14,8 @@
   <description>The replicated key-value store: an ordered map with revisions.</description>
 
   <properties>
+    <!-- Applications need this jar, but do not call it. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <test.classes>concurrent</test.classes>
   </properties>
 

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 /// Manually triggers what a member would otherwise do automatically later, or never. For operators
 /// and tests.
 ///
-/// Every call returns immediately. Its effect shows in [Node#state], and [Node#await] can wait for
+/// Every call returns immediately. Its effect shows in `Node#state`, and `Node#await` can wait for
 /// it. A call that is currently impossible has no effect. No call is lost, but calls made before
 /// the previous one was processed are coalesced.
 public interface Trigger {

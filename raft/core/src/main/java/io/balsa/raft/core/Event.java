@@ -75,7 +75,7 @@ public sealed interface Event {
     record ElectionRequested(boolean preVote) implements Event {}
 
     /// Another member knows that `entry` is committed, so this one supports no candidate that lacks
-    /// it, including itself. [Ballot#UNKNOWN] rules out every candidate until the next such event,
+    /// it, including itself. `Ballot#UNKNOWN` rules out every candidate until the next such event,
     /// or until a new leader makes contact, or a leader proves this member.
     record EntryRequired(EntryId entry) implements Event {}
 

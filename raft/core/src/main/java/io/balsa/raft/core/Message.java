@@ -30,7 +30,7 @@ public sealed interface Message {
     /// The response to [RequestPreVote]. If granted, `term` is the requested term; otherwise the
     /// voter's own.
     ///
-    /// @param unproven whether the voter may have lost data (see [Ballot])
+    /// @param unproven whether the voter may have lost data (see `Ballot`)
     record PreVote(long term, boolean granted, boolean unproven, EntryId lastEntry)
             implements Message {
         @Override
@@ -68,7 +68,7 @@ public sealed interface Message {
     /// The response to [RequestVote]. `lastEntry` is the voter's; a candidate with a shorter log
     /// backs off.
     ///
-    /// @param unproven whether the voter may have lost data (see [Ballot]). Its vote then counts
+    /// @param unproven whether the voter may have lost data (see `Ballot`). Its vote then counts
     ///   only if all voters agree
     /// @param unprovenId the id in the request; a vote for an earlier incarnation of the candidate
     ///   does not count for the current one
@@ -145,7 +145,7 @@ public sealed interface Message {
     /// The rejection of [AppendEntries]: the follower lacks the previous entry, at index
     /// `rejected`. `hint` is its last entry that may match the leader's log.
     ///
-    /// @param repairing whether the follower knows that it has lost entries (see [Ballot])
+    /// @param repairing whether the follower knows that it has lost entries (see `Ballot`)
     record Conflict(long term, long rejected, EntryId hint, long stamp, boolean repairing)
             implements Message {
         /// The response of a follower without corrupt data.
@@ -224,7 +224,7 @@ public sealed interface Message {
     /// A follower's request for the index that a linearizable read must see (Raft thesis §6.4).
     ///
     /// @param lease whether the leader's lease may confirm it
-    /// @param proven whether the follower has everything that it ever acknowledged (see [Ballot]).
+    /// @param proven whether the follower has everything that it ever acknowledged (see `Ballot`).
     ///   Only then does the request prove that it has not voted in a later term
     record RequestReadIndex(long term, long read, boolean lease, boolean proven)
             implements Message {

@@ -6,7 +6,7 @@ package io.balsa.raft.model;
 /// @param inFlightMessages messages with entries that are in flight to it
 /// @param inFlightBytes payload bytes that are in flight to it
 /// @param heardAt when the leader sent the latest message that the follower has responded to, on
-///   the leader's clock; [Message#NO_STAMP] before the first response
+///   the leader's clock; `Message#NO_STAMP` before the first response
 /// @param counts whether the follower counts towards quorums: not before its first response, and
 ///   not while it is unproven or isolated
 /// @param disk whether its disk accepts writes, according to its last response

@@ -23,7 +23,7 @@ import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 
-/// Everything needed to open a host. [RaftHostBuilder] has defaults for all of it.
+/// Everything needed to open a host. `RaftHostBuilder` has defaults for all of it.
 ///
 /// @param id from 1 to 999,999
 /// @param hosts the addresses of this host and of others, in the transport's format
@@ -103,7 +103,7 @@ public record HostSetup<R>(
         Path path(String name) throws IOException;
     }
 
-    /// The limits and the behavior of a host as a whole: see [RaftHostBuilder].
+    /// The limits and the behavior of a host as a whole: see `RaftHostBuilder`.
     ///
     /// @param electionsMax the maximum number of groups that campaign at the same time
     public record HostOptions(

@@ -15,7 +15,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The encoding of a membership: the payload of an entry of kind [Entry.Kind#MEMBERSHIP].
+/// The encoding of a membership: the payload of an entry of kind `Entry.Kind#MEMBERSHIP`.
 ///
 /// Version 1, big-endian: version (1 byte); number of voter sets (1) and each set; the learners, a
 /// set; number of addresses (2) and each as member id (8), length (2) and UTF-8; the promotable

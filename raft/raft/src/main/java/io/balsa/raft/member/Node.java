@@ -39,7 +39,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/// A running member: the implementation of [RaftNode] and of [RaftMember], with what only the
+/// A running member: the implementation of `RaftNode` and of [RaftMember], with what only the
 /// server and the test kit need. All of them start it with [#start].
 public final class Node<R> implements RaftMember<R> {
     private final RunningMember<R> runningMember;
@@ -59,7 +59,7 @@ public final class Node<R> implements RaftMember<R> {
         switches = new NodeSwitches(runningMember);
     }
 
-    /// Starts a member, by default as the only one on its [Host]. It accepts requests immediately,
+    /// Starts a member, by default as the only one on its `Host`. It accepts requests immediately,
     /// and serves them once it knows a leader.
     ///
     /// @throws java.io.UncheckedIOException if its log, snapshots and state machine are

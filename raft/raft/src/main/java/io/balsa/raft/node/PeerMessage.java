@@ -298,7 +298,7 @@ public sealed interface PeerMessage {
         }
     }
 
-    /// Requests the latest snapshot from the leader of `term` ([Trigger#fetchSnapshot]).
+    /// Requests the latest snapshot from the leader of `term` (`Trigger#fetchSnapshot`).
     record SnapshotRequest(long term) implements Transfer {}
 
     /// A digest of what the sender has applied, up to `lastIndex`. Members compare it with their

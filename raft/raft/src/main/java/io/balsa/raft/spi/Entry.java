@@ -27,7 +27,7 @@ public record Entry(EntryId id, Kind kind, ByteBuffer payload) {
         /// A new leader's first entry. It commits the entries of earlier leaders (§5.4.2, §8). Its
         /// payload is random, and tells two leaders of one term apart: see [#leadership].
         BLANK,
-        /// A membership, encoded by [MembershipFormat].
+        /// A membership, encoded by `MembershipFormat`.
         MEMBERSHIP
     }
 

@@ -12,8 +12,8 @@ import java.util.List;
 /// files instead of containing their bytes, and a member that needs a snapshot fetches only the
 /// files that it lacks, before the snapshot itself.
 ///
-/// The state machine must fsync the files in [StateView#writeTo], and keep whatever its latest
-/// snapshot refers to until [StateView#onStored] reports a newer one.
+/// The state machine must fsync the files in `StateView#writeTo`, and keep whatever its latest
+/// snapshot refers to until `StateView#onStored` reports a newer one.
 ///
 /// Implementations must be thread-safe: transfers run concurrently with commands and snapshots.
 public interface StateFiles {

@@ -32,7 +32,6 @@ import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.raft.model.EntryId;
 
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 import java.nio.ByteBuffer;
@@ -46,7 +45,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The cost limits of requests, on which all members agree, whichever computes the response.
-@Order(1) // Slow classes start first.
+@org.junit.jupiter.api.Order(1) // Slow classes start first.
 class WorkLimitsTest {
     /// Enough keys that a response with all of them is deferred.
     private static final int KEYS = 1_500;

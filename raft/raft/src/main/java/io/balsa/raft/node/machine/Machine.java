@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 public interface Machine<R> extends StateMachine<R> {
     /// Adapts an application's state machine.
     ///
-    /// @param directory for a [Checkpointing] one
+    /// @param directory for a `Checkpointing` one
     /// @throws IllegalArgumentException if it has abilities that exclude each other
     static <R> Machine<R> of(StateMachine<R> machine, @Nullable Path directory) {
         if (machine instanceof Machine<R> adapted) {
@@ -70,13 +70,13 @@ public interface Machine<R> extends StateMachine<R> {
 
     StateDigest stateDigest();
 
-    /// See [Durable#applied]; [EntryId#NONE] for other state machines.
+    /// See `Durable#applied`; [EntryId#NONE] for other state machines.
     EntryId applied();
 
     /// Whether it may apply entries that the member's own log lacks. Thread-safe.
     boolean runsAhead();
 
-    /// Whether it is [OnDisk]. Thread-safe.
+    /// Whether it is `OnDisk`. Thread-safe.
     boolean recovers();
 
     /// See [Repairable]. Thread-safe.

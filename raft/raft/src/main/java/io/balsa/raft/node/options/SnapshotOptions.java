@@ -115,7 +115,7 @@ public record SnapshotOptions(
         }
     }
 
-    /// Limits for sending snapshots and their files ([StateFiles]) to other members.
+    /// Limits for sending snapshots and their files (`StateFiles`) to other members.
     ///
     /// If a receiver does not respond, the leader keeps probing for its position and serves other
     /// members meanwhile. Once it responds, the transfer resumes with the same snapshot: from what

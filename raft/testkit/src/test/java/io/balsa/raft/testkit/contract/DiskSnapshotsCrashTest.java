@@ -6,6 +6,8 @@ import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 
+import org.junit.jupiter.api.Order;
+
 import java.io.IOException;
 
 @Order(1) // Slow classes start first.
