@@ -84,8 +84,6 @@
                   </filterchain>
                 </copy>
               </target>
-              <!-- The paths of the libraries, for the module path below. -->
-              <exportAntProperties>true</exportAntProperties>
             </configuration>
           </execution>
         </executions>
@@ -116,6 +114,19 @@
             </filter>
           </filters>
         </configuration>
+      </plugin>
+      <!-- The paths of the libraries, for the module path below. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>install</phase>
+            <goals>
+              <goal>properties</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
       <!-- The descriptor names relocated classes, so it is compiled against the shaded jar. -->
       <plugin>

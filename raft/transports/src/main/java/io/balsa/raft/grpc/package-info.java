@@ -2,7 +2,7 @@
 ///
 /// Start with [GrpcProtocol], which [io.balsa.raft.transport.socket.SocketTransport#open] takes.
 /// This package only carries frames from one process to another. Everything else is in
-/// [io.balsa.raft.transport].
+/// `io.balsa.raft.transport`.
 @NullMarked
 package io.balsa.raft.grpc;
 

@@ -2,7 +2,7 @@
 ///
 /// Start with [HttpProtocol], which [io.balsa.raft.transport.socket.SocketTransport#open] takes.
 /// This package only carries frames from one process to another. Everything else is in
-/// [io.balsa.raft.transport]. docs/internals/peer-http.md describes the requests.
+/// `io.balsa.raft.transport`. docs/internals/peer-http.md describes the requests.
 @NullMarked
 package io.balsa.raft.http;
 

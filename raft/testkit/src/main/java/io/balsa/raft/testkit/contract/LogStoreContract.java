@@ -29,7 +29,7 @@ import java.util.SplittableRandom;
 /// The contract of every [LogStore]. To test yours, extend this class and implement how to open it.
 /// The tests for purging and resetting are in [LogPurgeContract], which is included.
 ///
-/// Crashes are not tested here. If your store uses a [Disk], also extend [LogStoreCrashContract].
+/// Crashes are not tested here. If your store uses a `Disk`, also extend [LogStoreCrashContract].
 public abstract class LogStoreContract extends LogPurgeContract {
     @Test
     void startsEmpty() {

@@ -23,7 +23,7 @@ import java.util.SplittableRandom;
 /// open it. The tests for receiving are in [SnapshotReceptionContract], and those for deltas in
 /// [SnapshotDeltaContract]; both are included.
 ///
-/// Crashes are not tested here. If your store uses a [Disk], also extend
+/// Crashes are not tested here. If your store uses a `Disk`, also extend
 /// [SnapshotStoreCrashContract].
 public abstract class SnapshotStoreContract extends SnapshotDeltaContract {
     @Test

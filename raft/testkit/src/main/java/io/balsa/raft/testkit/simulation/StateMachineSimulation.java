@@ -99,7 +99,7 @@ public final class StateMachineSimulation<M extends StateMachine<?>> {
     }
 
     /// Sets what members compare, by its `hashCode`. Without it, they compare only the digest of a
-    /// [Digesting] state machine.
+    /// `Digesting` state machine.
     public StateMachineSimulation<M> state(State<M> state) {
         this.state = state;
         return this;
