@@ -8,9 +8,9 @@ import java.util.concurrent.CompletableFuture;
 /// Manually triggers what a member would otherwise do automatically later, or never. For operators
 /// and tests.
 ///
-/// Every call returns immediately. Its effect shows in `Node#state`, and `Node#await` can wait for
-/// it. A call that is currently impossible has no effect. No call is lost, but calls made before
-/// the previous one was processed are coalesced.
+/// Every call returns immediately. Its effect shows in [RaftNode#state], and [RaftNode#await] can
+/// wait for it. A call that is currently impossible has no effect. No call is lost, but calls made
+/// before the previous one was processed are coalesced.
 public interface Trigger {
     /// Campaigns now. Has no effect on a leader or on a member that is not eligible.
     ///

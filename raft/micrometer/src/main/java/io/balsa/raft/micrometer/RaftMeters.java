@@ -33,8 +33,8 @@ import java.util.function.Supplier;
 /// The Micrometer meters of one member. All are named `raft.…` and tagged with the member's id and
 /// your own tags. Reading them is very cheap.
 ///
-/// Binding enables `io.balsa.raft.node.RuntimeSwitches#stages`. Close this with the member, to
-/// remove its meters.
+/// Binding enables [io.balsa.raft.RuntimeSwitches#stages]. Close this with the member, to remove
+/// its meters.
 public final class RaftMeters implements MeterBinder, AutoCloseable {
     /// The buckets of a histogram end at powers of two of nanoseconds, from 16 µs to 17 s.
     private static final int BUCKET_BITS_MIN = 14;
