@@ -2,7 +2,7 @@ package io.balsa.client.admin;
 
 import java.util.Optional;
 
-/// The former leader's view of the cluster after it has stepped down.
+/// The leader after a transfer, as the member that responded knows it.
 ///
-/// @param leader empty if it does not know its successor yet
+/// @param leader empty if that member knows no leader at the moment
 public record TransferResult(Optional<MemberAddress> leader, long term) {}

@@ -159,8 +159,8 @@ class EmbeddedMemberIT {
         members.get(1).client().keys().withTimeout(TIMEOUT).put("a", "1");
 
         for (var id : List.of(1L, 2L, 3L)) {
-            members.get(0).client().admin().withTimeout(TIMEOUT).transfer(id);
-            Polling.until("member %d leads".formatted(id), () -> leader(members.get(0)) == id);
+            var transfer = members.get(0).client().admin().withTimeout(TIMEOUT).transfer(id);
+            assertThat(transfer.leader().orElseThrow().id()).isEqualTo(id);
         }
         members.removeLast().close();
 

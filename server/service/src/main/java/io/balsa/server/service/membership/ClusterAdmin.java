@@ -2,6 +2,8 @@ package io.balsa.server.service.membership;
 
 import static java.util.Collections.unmodifiableSortedMap;
 import static java.util.Collections.unmodifiableSortedSet;
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
@@ -120,7 +122,7 @@ public final class ClusterAdmin {
             return failedFuture(RequestFailure.rejected(Reason.NO_LEADER, rejection));
         }
         if (requested.request() instanceof Transfer(var to)) {
-            return transfer(to);
+            return transfer(to, state);
         }
         if (state.role() instanceof Role.Leader) {
             return change(requested, state.effective());
@@ -149,12 +151,37 @@ public final class ClusterAdmin {
         }
     }
 
-    private CompletableFuture<MembershipEntry> transfer(@Nullable MemberId to) {
-        var transferred =
+    /// Completes when this member knows the new leader. The old one steps down before the election,
+    /// which its successor can still lose. The transfer is then rejected as transient, and retried.
+    private CompletableFuture<MembershipEntry> transfer(@Nullable MemberId to, RaftState before) {
+        var steppedDown =
                 to == null
                         ? node.membership().transferLeadership()
                         : node.membership().transferLeadership(to);
-        return transferred.thenApply(_ -> node.state().effective());
+        return steppedDown
+                .thenCompose(_ -> awaitElection(to, before.term()))
+                .thenCompose(after -> {
+                    var winner = requireNonNull(after.leader());
+                    if (to == null ? !winner.equals(before.leader()) : winner.equals(to)) {
+                        return completedFuture(after.effective());
+                    }
+                    return failedFuture(
+                            new RaftException.ChangeRejected(
+                                    new ChangeRejection.Transferring(winner),
+                                    "the leader stepped down, but member %s won the election"
+                                            .formatted(winner)));
+                });
+    }
+
+    /// Waits for the leader of a later term, unless `to` is the leader already.
+    private CompletableFuture<RaftState> awaitElection(@Nullable MemberId to, long term) {
+        return node.await()
+                .onLoop(
+                        "the new leader",
+                        state ->
+                                state.leader() != null
+                                        && (state.term() > term || state.leader().equals(to)),
+                        Duration.ofNanos(deadlines.timeoutNanos()));
     }
 
     /// The learner has been added, even if the wait fails.

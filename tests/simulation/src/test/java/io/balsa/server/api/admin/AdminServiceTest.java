@@ -99,11 +99,31 @@ class AdminServiceTest {
         var to = leader.value() % 3 + 1;
         var other = servers.get((int) to - 1);
 
-        admin(other).transfer(TransferRequest.newBuilder().setTo(to).build());
+        var response = admin(other).transfer(TransferRequest.newBuilder().setTo(to).build());
 
+        assertThat(response.getLeader().getId()).isEqualTo(to);
         for (var server : servers) {
             members.await(() -> leads(server, to));
         }
+    }
+
+    @Test
+    void repeatsATransferWhoseTargetLosesTheElection() {
+        var servers = members.three();
+        var leader = members.leader(servers);
+        var followers = members.followers(servers);
+        var target = followers.getFirst();
+        var term = leader.state().term();
+
+        var response =
+                AdminServiceGrpc.newFutureStub(members.channel(leader))
+                        .transfer(TransferRequest.newBuilder().setTo(target.id().value()).build());
+        members.runUntil(() -> leader.state().term() > term);
+        members.separate(target);
+        members.leader(List.of(leader, followers.getLast()));
+        members.heal();
+
+        assertThat(members.await(response).getLeader().getId()).isEqualTo(target.id().value());
     }
 
     private static boolean leads(SimulatedServer server, long member) {
