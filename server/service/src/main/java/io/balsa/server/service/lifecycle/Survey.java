@@ -214,19 +214,28 @@ record Survey(
     /// two leaders of one term, which Raft cannot tell apart even before they are committed. Raft
     /// rules both out, unless a voter has lost what it had acknowledged.
     static boolean conflict(JoinResponse one, JoinResponse other) {
-        return lists(one, other.getMemberId())
-                && lists(other, one.getMemberId())
-                && (anyPair(knownCommitted(one), knownCommitted(other), Survey::excludes)
-                        || anyPair(knownCommitted(other), knownCommitted(one), Survey::excludes)
-                        || anyPair(terms(one), terms(other), Survey::haveTwoLeaders));
+        if (!lists(one, other.getMemberId()) || !lists(other, one.getMemberId())) {
+            return false;
+        }
+        var ones = knownCommitted(one).toList();
+        var others = knownCommitted(other).toList();
+        return anyTwo(ones, others, (a, b) -> excludes(a, b) || excludes(b, a))
+                || anyTwo(terms(one).toList(), terms(other).toList(), Survey::haveTwoLeaders);
     }
 
-    private static boolean anyPair(
-            Stream<JoinResponse.Entry> ones,
-            Stream<JoinResponse.Entry> others,
+    /// A running member asks this twice a second, with up to hundreds of entries in each list.
+    private static boolean anyTwo(
+            List<JoinResponse.Entry> ones,
+            List<JoinResponse.Entry> others,
             BiPredicate<JoinResponse.Entry, JoinResponse.Entry> test) {
-        var all = others.toList();
-        return ones.anyMatch(one -> all.stream().anyMatch(other -> test.test(one, other)));
+        for (var one : ones) {
+            for (var other : others) {
+                if (test.test(one, other)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /// Terms never decrease within a log, and each has one leader.
