@@ -7,6 +7,7 @@ import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
+import io.balsa.server.service.auth.Passwords;
 import io.balsa.server.startup.StartException;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -95,6 +96,7 @@ public class TestCluster implements AfterEachCallback {
     /// The settings of a single member on any free ports.
     public static Map<String, String> settings(Path directory) {
         return Map.of(
+                "internal.bcrypt_cost", "" + Passwords.COST_MIN,
                 "internal.check_contracts", "true",
                 "internal.log_segment_bytes", "" + SEGMENT_BYTES,
                 "node.listen_addr", "127.0.0.1:0",

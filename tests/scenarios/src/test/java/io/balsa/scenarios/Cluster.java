@@ -78,7 +78,9 @@ public final class Cluster implements BeforeEachCallback, AfterEachCallback {
         var home = Files.createDirectory(directory().resolve("member-" + id));
         var member = new MemberProcess(id, home, http);
         members.put(id, member);
-        return member.set("cluster.name", "scenario").set("internal.check_contracts", true);
+        return member.set("cluster.name", "scenario")
+                .set("internal.check_contracts", true)
+                .set("internal.log_segment_bytes", 4 << 20);
     }
 
     /// A temporary directory, which also contains the members' directories.
