@@ -457,7 +457,7 @@ final class Replicas<R> {
         }
     }
 
-    private static String snapshotDirectory(GroupId group) {
+    static String snapshotDirectory(GroupId group) {
         return "snapshots/" + group.value();
     }
 

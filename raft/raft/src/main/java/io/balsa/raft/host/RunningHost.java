@@ -111,8 +111,7 @@ public final class RunningHost<R> implements RaftHost<R> {
 
     private static <R> RunningHost<R> start(HostSetup<R> setup) throws IOException {
         var environment = setup.environment();
-        var disk = environment.disk().directory("log");
-        var log = SharedLog.open(disk, environment.segmentBytes(), setup.hosts().size() > 1);
+        var log = HostLog.open(setup);
         environment.resources().add(log);
         log.repairs().forEach(repair -> LOG.warn("host {}: {}", setup.id(), repair));
         var host = new RunningHost<>(setup, log);

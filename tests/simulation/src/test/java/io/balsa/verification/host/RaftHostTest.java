@@ -13,6 +13,7 @@ import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.host.HostSetup.HostOptions;
+import io.balsa.raft.log.segment.SegmentReport;
 import io.balsa.raft.member.Node;
 import io.balsa.raft.micrometer.HostMeters;
 import io.balsa.raft.model.GroupId;
@@ -564,6 +565,34 @@ class RaftHostTest {
 
         disk.flipBit(snapshot, 200);
         await(host(1).start(GROUP));
+        liveness.awaitSilence();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCorruptLogIsNotRepairedAtTheCostOfASoleReplica(boolean isPurged) throws IOException {
+        create(0);
+        await(host(1).create(GROUP, Set.of(id(1))));
+        await(node(1, GROUP).propose(put(1)));
+        if (isPurged) {
+            writeUntilPurged();
+        }
+        var other = new GroupId(2);
+        await(host(1).create(other, VOTERS));
+        for (var i = 0; i < 3; i++) {
+            await(node(1, other).propose(put(1)));
+        }
+        var sole = cluster.hostOf(id(1));
+        var log = sole.machine().disk().directory("log");
+        var segment = "log/" + SegmentReport.files(log).getFirst();
+
+        sole.machine().disk().flipBit(segment, 200);
+        sole.crash();
+        assertThatThrownBy(sole::start).hasMessageContaining("would empty the groups [1]");
+
+        sole.machine().disk().flipBit(segment, 200);
+        sole.crash();
+        sole.start();
         liveness.awaitSilence();
     }
 

@@ -56,12 +56,17 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
     }
 
     /// Opens and [verifies][#verify] both, and repairs them if the stored membership has another
-    /// voter, which can send the data again.
+    /// voter, which can send the data again. What an earlier repair has quarantined is deleted only
+    /// if it was restored.
     ///
     /// @throws CorruptLogException if it has none, or the corruption hides it; nothing is changed
     /// @throws CorruptSnapshotException likewise
-    public static MemberStores openOrRepair(LogFiles log, Disk snapshots, MemberId self)
+    public static MemberStores openOrRepair(SegmentFiles log, Disk snapshots, MemberId self)
             throws IOException {
+        if (log.hasUnrestoredEntries()) {
+            QuarantinedFiles.keep(snapshots);
+            QuarantinedFiles.keep(log.disk());
+        }
         try {
             return openIntact(log, snapshots);
         } catch (CorruptLogException | CorruptSnapshotException corruption) {

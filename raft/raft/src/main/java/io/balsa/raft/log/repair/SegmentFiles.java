@@ -5,14 +5,17 @@ import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.QuarantinedFiles;
 import io.balsa.raft.log.segment.IntactEntries;
 import io.balsa.raft.log.segment.SegmentedLog;
+import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;
 
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// The files of a [SegmentedLog].
 ///
@@ -56,5 +59,24 @@ public record SegmentFiles(Disk disk, int segmentBytes) implements LogFiles {
     @Override
     public void deleteQuarantined() throws IOException {
         QuarantinedFiles.delete(disk);
+    }
+
+    /// Whether there is a quarantined log that the next step would delete or replace, although the
+    /// present log does not continue it. A member also counts as recovered when an operator has
+    /// vouched for it, or for a leader that lacks its entries.
+    boolean hasUnrestoredEntries() throws IOException {
+        var quarantined = IntactEntries.quarantined(disk);
+        if (quarantined.isEmpty()) {
+            return false;
+        }
+        var last = new AtomicReference<>(Ballot.UNKNOWN);
+        IntactEntries.scan(disk, quarantined, entry -> last.set(entry.id()));
+        try (var log = open()) {
+            var present = log.recovery();
+            return !present.ballot().repairing()
+                    && !QuarantinedFiles.isRestored(last.get(), present.log());
+        } catch (CorruptLogException corruptAgain) {
+            return true;
+        }
     }
 }

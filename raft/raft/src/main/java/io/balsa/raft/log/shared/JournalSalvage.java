@@ -1,10 +1,13 @@
 package io.balsa.raft.log.shared;
 
+import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.segment.IntactEntries;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.shared.GroupIndex.GroupState;
 import io.balsa.raft.model.Ballot;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.raft.spi.Entry;
 
@@ -33,6 +36,7 @@ final class JournalSalvage implements IntactEntries.Visitor {
     private static final String UNFINISHED_FILE = "salvage.new";
 
     private final Map<Long, GroupState> states = new TreeMap<>();
+    private final Map<Long, MembershipEntry> memberships = new TreeMap<>();
     private final Set<Long> afterLastGap = new HashSet<>();
 
     private JournalSalvage() {}
@@ -40,6 +44,23 @@ final class JournalSalvage implements IntactEntries.Visitor {
     /// Whether a crash has interrupted [#replace], which must then be repeated.
     static boolean isInterrupted(Disk disk) throws IOException {
         return disk.exists(FILE);
+    }
+
+    /// The latest membership of each group that can still be read in a corrupt journal, or
+    /// [MembershipEntry#NONE].
+    static Map<Long, MembershipEntry> intactMemberships(Disk disk) throws IOException {
+        var salvage = new JournalSalvage();
+        IntactEntries.scan(disk, salvage);
+        return salvage.memberships;
+    }
+
+    /// The last entry of each group that can still be read in the quarantined journal.
+    static Map<Long, EntryId> quarantinedEnds(Disk disk) throws IOException {
+        var salvage = new JournalSalvage();
+        IntactEntries.scan(disk, IntactEntries.quarantined(disk), salvage);
+        var ends = new TreeMap<Long, EntryId>();
+        salvage.states.forEach((group, state) -> ends.put(group, state.last()));
+        return ends;
     }
 
     /// Quarantines the journal on `disk`, and creates the new one.
@@ -65,13 +86,26 @@ final class JournalSalvage implements IntactEntries.Visitor {
             var record = GroupRecord.read(entry.payload());
             if (record.state() == null) {
                 states.remove(record.group());
+                memberships.remove(record.group());
             } else {
                 states.put(record.group(), record.state());
                 afterLastGap.add(record.group());
+                noteMemberships(record);
             }
         } catch (CorruptLogException e) {
             onGap();
         }
+    }
+
+    /// The cleaner moves old entries to the end, so the order of the records does not tell.
+    private void noteMemberships(GroupRecord record) {
+        var latest = memberships.getOrDefault(record.group(), MembershipEntry.NONE);
+        for (var entry : record.entries()) {
+            if (entry.kind() == Entry.Kind.MEMBERSHIP && entry.id().compareTo(latest.id()) > 0) {
+                latest = new MembershipEntry(entry.id(), MembershipFormat.decode(entry.payload()));
+            }
+        }
+        memberships.put(record.group(), latest);
     }
 
     @Override

@@ -7,6 +7,8 @@ import io.balsa.raft.log.disk.QuarantinedFiles;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.shared.GroupIndex.GroupState;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.spi.LogStore;
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -96,7 +99,7 @@ public final class SharedLog implements AutoCloseable {
         try {
             repairs.addAll(journal.repairs());
             if (repairs.isEmpty() && !isAnyGroupRepairing(journal)) {
-                QuarantinedFiles.delete(disk);
+                releaseQuarantined(disk, journal);
             }
             var cleaner = new JournalCleaner(disk, journal, segmentBytes);
             return new SharedLog(journal, cleaner, List.copyOf(repairs));
@@ -118,11 +121,35 @@ public final class SharedLog implements AutoCloseable {
                 if (!isRepairing) {
                     throw corruption;
                 }
+                QuarantinedFiles.keep(disk);
                 repairs.add(corruption.corruption() + QUARANTINED);
             }
         }
         JournalSalvage.replace(disk, segmentBytes);
         return Journal.open(disk, segmentBytes);
+    }
+
+    /// Deletes a quarantined journal if every group that still exists has its entries again. A
+    /// group also counts as recovered when an operator has vouched for an empty replica.
+    private static void releaseQuarantined(Disk disk, Journal journal) throws IOException {
+        var ends = JournalSalvage.quarantinedEnds(disk);
+        for (var group : journal.groups()) {
+            var index = journal.index(group);
+            var state = index.state();
+            var present =
+                    new LogSlice(state.base(), index.termStarts(), state.last().index(), List.of());
+            if (!QuarantinedFiles.isRestored(ends.getOrDefault(group, EntryId.NONE), present)) {
+                QuarantinedFiles.keep(disk);
+                return;
+            }
+        }
+        QuarantinedFiles.delete(disk);
+    }
+
+    /// The latest membership of each group that can still be read in a corrupt log, or
+    /// [MembershipEntry#NONE]. Changes nothing.
+    public static Map<Long, MembershipEntry> intactMemberships(Disk disk) throws IOException {
+        return JournalSalvage.intactMemberships(disk);
     }
 
     private static boolean isAnyGroupRepairing(Journal journal) {

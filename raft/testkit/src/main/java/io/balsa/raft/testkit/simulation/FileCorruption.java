@@ -77,7 +77,7 @@ public enum FileCorruption {
         var files = new ArrayList<List<Sector>>();
         var sparesAFrame = this != BIT_ROT;
         for (var name : disk.list().reversed()) {
-            var content = name.endsWith(".damaged") ? "" : content(disk, name);
+            var content = name.contains(".damaged") ? "" : content(disk, name);
             var end = content.length();
             if (sparesAFrame && name.endsWith(".log") && content.contains(FRAME_START)) {
                 end = content.lastIndexOf(FRAME_START) / SECTOR_BYTES * SECTOR_BYTES;

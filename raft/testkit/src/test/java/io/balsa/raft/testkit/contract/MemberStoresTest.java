@@ -1,5 +1,6 @@
 package io.balsa.raft.testkit.contract;
 
+import static io.balsa.raft.testkit.contract.ExampleEntries.command;
 import static io.balsa.raft.testkit.contract.ExampleEntries.commandsOfSize;
 import static io.balsa.raft.testkit.contract.SnapshotWorkload.latest;
 import static io.balsa.raft.testkit.contract.SnapshotWorkload.metadata;
@@ -35,6 +36,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 class MemberStoresTest {
     private static final int SEGMENT_BYTES = 4096;
@@ -161,6 +163,27 @@ class MemberStoresTest {
         stores.close();
         assertFound(repair(), BALLOT, ENTRIES, SNAPSHOT);
         assertThat(disk.list()).noneMatch(name -> name.endsWith(".damaged"));
+    }
+
+    /// As after `vouchForThisMember`: the member is proven, and its log has another history.
+    @ParameterizedTest
+    @CsvSource({"1, 30, false", "1, 0, true", "1, 29, true", "3, 40, true"})
+    void deletesCorruptFilesOnlyIfTheirEntriesWereRestored(long term, int entries, boolean isKept)
+            throws IOException {
+        corrupt(LOG);
+        try (var stores = repair()) {
+            var written =
+                    LongStream.rangeClosed(1, entries)
+                            .mapToObj(index -> command(new EntryId(term, index), new byte[1]));
+            stores.log().write(new LogWrite(BALLOT, 0, written.toList()));
+        }
+
+        for (var start = 0; start < 2; start++) {
+            MemberStores.openOrRepair(files(), disk, MemberId.of(1)).close();
+
+            assertThat(disk.exists("0000000001.log.damaged-1")).isEqualTo(isKept);
+            assertThat(disk.list()).noneMatch(name -> name.endsWith(".damaged"));
+        }
     }
 
     @Test

@@ -259,9 +259,34 @@ class SharedLogTest {
         }
         assertThat(ballotOf(3)).isEqualTo(Ballot.NONE);
         append(1, 1);
-        append(2, 1);
+        append(2, 30);
         restart(true);
-        assertThat(disk.list()).noneMatch(name -> name.endsWith(".damaged"));
+        assertThat(disk.list()).noneMatch(name -> name.contains(".damaged"));
+    }
+
+    @Test
+    void keepsACorruptJournalIfAGroupHasRecoveredWithoutItsEntries() throws IOException {
+        append(1, 30);
+        disk.flipBit("0000000001.log", 8 * 5_000);
+        restart(true);
+
+        append(1, 1);
+        restart(true);
+        restart(true);
+
+        assertThat(disk.list()).contains("0000000001.log.damaged-1");
+    }
+
+    @Test
+    void aSecondRepairKeepsBothJournals() throws IOException {
+        append(1, 1);
+        for (var repair = 0; repair < 2; repair++) {
+            append(2, 30);
+            disk.flipBit("0000000001.log", 8 * 5_000);
+            restart(true);
+        }
+
+        assertThat(disk.list()).contains("0000000001.log.damaged", "0000000001.log.damaged-1");
     }
 
     private boolean repairsWithin(int operations) throws IOException {
