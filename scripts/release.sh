@@ -3,7 +3,7 @@
 #
 #   balsa-VERSION-linux-ARCH.tar.xz    the server and the CLI, with a Java runtime
 #   balsa-VERSION.tar.gz               the same without one, for Linux or macOS with Java 25
-#   balsa_VERSION_ARCH.deb             the Debian package
+#   balsa-kv_VERSION_ARCH.deb          the Debian package
 #   balsa-VERSION-linux-ARCH.oci.tar   the container image
 #   balsa-VERSION.tgz                  the Helm chart
 #   balsa-VERSION-maven.zip            the jars, as a bundle for Maven Central

@@ -81,6 +81,7 @@ install_into() {
 
 make_debian_package() {
   install_into debian
+  mv debian/usr/share/doc/{balsa,balsa-kv}
   install -D -m 644 "$name/config.toml.example" debian/etc/balsa/config.toml
   # As in the unit, so that `balsa restore --config` writes where the service reads.
   sed -i 's|^# data_dir =$|data_dir = "/var/lib/balsa"|' debian/etc/balsa/config.toml
@@ -88,7 +89,7 @@ make_debian_package() {
   install -D -m 644 -t debian/usr/lib/systemd/system "$deploy/systemd/balsa.service"
   mkdir debian/usr/bin
   ln -s /opt/balsa/bin/balsa debian/usr/bin/balsa
-  install -D -t debian/DEBIAN "$deploy"/packages/debian/{postinst,postrm,prerm}
+  install -D -t debian/DEBIAN "$deploy"/packages/debian/{preinst,postinst,postrm,prerm}
   printf '%s\n' /etc/balsa/config.toml /etc/default/balsa >debian/DEBIAN/conffiles
   (cd debian && find opt usr -type f | sort | xargs md5sum >DEBIAN/md5sums)
   # In Debian's order, a version with a tilde precedes the release. The size includes the caches of `train`.
@@ -96,7 +97,7 @@ make_debian_package() {
     s/@size@/$(find debian/opt -type f -printf '%s\n' | awk '{ sum += $1 } END { print int(sum / 1024) + 180 * 1024 }')/" \
     "$deploy/packages/debian/control" >debian/DEBIAN/control
   find debian -exec touch --no-dereference --date "@$SOURCE_DATE_EPOCH" {} +
-  dpkg-deb --root-owner-group -Zxz --build debian "$out/balsa_${version}_$architecture.deb" >/dev/null
+  dpkg-deb --root-owner-group -Zxz --build debian "$out/balsa-kv_${version}_$architecture.deb" >/dev/null
 }
 
 # Shells, and the libraries that RocksDB and a distribution's JDK need. Scanners for vulnerabilities read status.d.

@@ -158,11 +158,16 @@ try_image() {
   ok 'the image works'
 }
 
+# overlay_system DIRECTORY: mounts a writable copy of this system on DIRECTORY/root.
+overlay_system() {
+  mkdir -p "$1"/{root,upper,work}
+  mount -t overlay overlay -o "lowerdir=/,upperdir=$1/upper,workdir=$1/work" "$1/root"
+  mount_devices "$1/root"
+}
+
 try_installed() {
-  local root=$1/system
-  mkdir "$root" "$1/upper" "$1/work"
-  mount -t overlay overlay -o "lowerdir=/,upperdir=$1/upper,workdir=$1/work" "$root"
-  mount_devices "$root"
+  local root=$1/system/root
+  overlay_system "$1/system"
   cp "$2" "$root/balsa.deb"
   chroot "$root" dpkg --install /balsa.deb
   [ -L "$root/etc/systemd/system/multi-user.target.wants/balsa.service" ] \
@@ -171,15 +176,42 @@ try_installed() {
     || fail 'others can read the data'
   [ -s "$root/opt/balsa/lib/serve.aot" ] || fail 'the installation built no AOT cache'
   try_member "$root" balsa:balsa /usr/bin/balsa --config /etc/balsa/config.toml
-  chroot "$root" dpkg --remove balsa
+  chroot "$root" dpkg --remove balsa-kv
   [ ! -e "$root/opt/balsa" ] || fail 'files remain in /opt/balsa'
   [ -e "$root/etc/balsa/config.toml" ] || fail 'the configuration is gone'
   [ -n "$(ls "$root/var/lib/balsa")" ] || fail 'the data is gone'
-  chroot "$root" dpkg --purge balsa
+  chroot "$root" dpkg --purge balsa-kv
   if [ -e "$root/etc/balsa" ] || [ -e "$root/var/lib/balsa" ]; then
     fail 'purge leaves files behind'
   fi
   ok 'the Debian package can be installed, removed and purged'
+}
+
+# The package of 0.1.0 has the name of Debian's e-mail client, and its purge deletes the data.
+try_replacement() {
+  local root=$1/replaced/root file
+  overlay_system "$1/replaced"
+  dpkg-deb --raw-extract "$2" "$root/old"
+  cp "$2" "$root/new.deb"
+  rm "$root"/old/DEBIAN/{preinst,md5sums}
+  mv "$root"/old/usr/share/doc/{balsa-kv,balsa}
+  for file in control postinst postrm prerm; do
+    git -C "$(dirname "${BASH_SOURCE[0]}")" show "3e5a2e0a7:deploy/packages/debian/$file" |
+      sed "s/@version@/0.1.0/; s/@architecture@/all/; s/@size@/1/; /bin.train ||/d" >"$root/old/DEBIAN/$file"
+  done
+  dpkg-deb -Znone --build "$root/old" "$root/old.deb"
+  chroot "$root" dpkg --install /old.deb
+  echo kept >"$root/var/lib/balsa/data"
+  echo '# kept' >>"$root/etc/balsa/config.toml"
+
+  chroot "$root" apt-get install --yes /new.deb </dev/null
+  chroot "$root" dpkg --purge balsa
+  [ -s "$root/var/lib/balsa/data" ] || fail 'the purge of the old package has deleted the data'
+  grep -q '^# kept' "$root/etc/balsa/config.toml" || fail 'the configuration is gone'
+  chroot "$root" id balsa || fail 'the user is gone'
+  [ -L "$root/etc/systemd/system/multi-user.target.wants/balsa.service" ] || fail 'the service is not enabled'
+  [ -x "$root/opt/balsa/bin/balsa" ] || fail 'the command is gone'
+  ok 'the Debian package replaces that of 0.1.0, whose purge then deletes nothing'
 }
 
 # Runs in its own namespaces, so no mount or process outlives it.
@@ -190,7 +222,8 @@ try_packages() {
   try_tarball "$1" "$2"/balsa-*.tar.gz
   try_tarball_with_runtime "$1" "$2"/balsa-*.tar.xz
   try_image "$1" "$2"/balsa-*.oci.tar
-  try_installed "$1" "$2"/balsa_*.deb
+  try_installed "$1" "$2"/balsa-kv_*.deb
+  try_replacement "$1" "$2"/balsa-kv_*.deb
 }
 
 if [ "${1:-}" = --in-namespaces ]; then
