@@ -4,7 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.DSYNC;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.disk.NoSpace;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.server.service.health.DiskProbe;
 
@@ -35,7 +35,7 @@ public final class ProbeFile implements DiskProbe.Target, AutoCloseable {
         try {
             Files.write(file, new byte[] {1}, CREATE, WRITE, DSYNC);
         } catch (IOException failure) {
-            throw FileDisk.isFull(failure)
+            throw NoSpace.isCauseOf(failure)
                     ? new DiskFullException("no space for " + this)
                     : failure;
         }

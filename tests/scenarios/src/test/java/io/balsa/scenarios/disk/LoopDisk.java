@@ -3,7 +3,7 @@ package io.balsa.scenarios.disk;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
-import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.disk.NoSpace;
 import io.balsa.scenarios.MemberProcess;
 import io.balsa.scenarios.ShellCommand;
 
@@ -72,7 +72,7 @@ public final class LoopDisk implements AutoCloseable {
                 ballast.write(zeros);
             }
         } catch (IOException full) {
-            if (!FileDisk.isFull(full)) {
+            if (!NoSpace.isCauseOf(full)) {
                 throw full;
             }
         }

@@ -618,7 +618,7 @@ public final class DataDirectory implements AutoCloseable {
                 try {
                     opened = FileDisk.open(directory);
                 } catch (IOException failure) {
-                    throw FileDisk.isFull(failure) ? full() : failure;
+                    throw NoSpace.isCauseOf(failure) ? full() : failure;
                 }
                 disk = opened;
             }

@@ -196,9 +196,14 @@ final class DirectFile implements DiskFile {
         load(buffer, buffer.position(), from, origin);
         load(buffer, to, buffer.limit(), origin);
         tailAt = -1;
-        while (buffer.hasRemaining()) {
-            channel.write(buffer, origin + buffer.position());
-        }
+        var start = buffer.position();
+        NoSpace.overwrite(
+                name,
+                () -> {
+                    for (buffer.position(start); buffer.hasRemaining(); ) {
+                        channel.write(buffer, origin + buffer.position());
+                    }
+                });
         var last = buffer.limit() - PAGE_BYTES;
         buffer.get(last, tail);
         tailAt = origin + last;

@@ -31,7 +31,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
-import java.util.stream.Stream;
 
 /// A [Disk] on a directory of the file system.
 ///
@@ -174,7 +173,7 @@ public final class FileDisk implements Disk {
             sync(directory);
         } catch (IOException failure) {
             Files.deleteIfExists(unfinished);
-            throw isFull(failure) ? full(name, bytes) : failure;
+            throw NoSpace.isCauseOf(failure) ? full(name, bytes) : failure;
         }
         var direct = direct(name, bytes, 0);
         return direct == null ? open(name) : direct;
@@ -206,18 +205,6 @@ public final class FileDisk implements Disk {
         return buffers;
     }
 
-    /// Whether the exception means that the disk is full. The JDK exposes only the operating
-    /// system's message for that.
-    public static boolean isFull(IOException failure) {
-        var reason =
-                failure instanceof FileSystemException known
-                        ? known.getReason()
-                        : failure.getMessage();
-        return reason != null
-                && Stream.of("No space left", "quota exceeded", "not enough space on the disk")
-                        .anyMatch(reason::contains);
-    }
-
     private DiskFullException full(String name, long bytes) {
         return new DiskFullException(
                 ("the disk is full: %s needs %,d bytes in %s and %,d are free;"
@@ -239,7 +226,7 @@ public final class FileDisk implements Disk {
             if (channel != null) {
                 channel.close();
             }
-            throw isFull(failure) ? full(name, 0) : failure;
+            throw NoSpace.isCauseOf(failure) ? full(name, 0) : failure;
         }
     }
 
@@ -275,7 +262,7 @@ public final class FileDisk implements Disk {
         try {
             Files.move(path(from), path(to), ATOMIC_MOVE);
         } catch (IOException failure) {
-            throw isFull(failure) ? full(to, 0) : failure;
+            throw NoSpace.isCauseOf(failure) ? full(to, 0) : failure;
         }
         sync(directory);
     }
@@ -348,13 +335,17 @@ public final class FileDisk implements Disk {
                 throw new EOFException(
                         "%s ends before %,d".formatted(name, position + source.remaining()));
             }
-            var place = position;
-            while (source.hasRemaining()) {
-                place += channel.write(source, place);
-            }
-            if (forcesWrites) {
-                channel.force(false);
-            }
+            var start = source.position();
+            NoSpace.overwrite(
+                    name,
+                    () -> {
+                        for (source.position(start); source.hasRemaining(); ) {
+                            channel.write(source, position + source.position() - start);
+                        }
+                        if (forcesWrites) {
+                            channel.force(false);
+                        }
+                    });
         }
 
         @Override
@@ -405,7 +396,7 @@ public final class FileDisk implements Disk {
                     size += channel.write(source, size);
                 }
             } catch (IOException failure) {
-                throw isFull(failure) ? full(name, bytes) : failure;
+                throw NoSpace.isCauseOf(failure) ? full(name, bytes) : failure;
             }
         }
 
@@ -420,7 +411,7 @@ public final class FileDisk implements Disk {
             try {
                 channel.force(false); // fdatasync also covers the size.
             } catch (IOException failure) {
-                throw isFull(failure) ? full(name, 0) : failure;
+                throw NoSpace.isCauseOf(failure) ? full(name, 0) : failure;
             }
         }
 
