@@ -14,7 +14,6 @@ import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.Overrides;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.config.Settings;
 import io.balsa.server.startup.OpenPorts;
 import io.balsa.server.startup.StartException;
 import io.balsa.server.telemetry.debug.ProcessDiagnostics;
@@ -180,11 +179,7 @@ record ForegroundMember(
 
     private void configure(ServerConfig configuration, RecentLog log, Preparation preparation) {
         try {
-            Logging.audit(configuration.get(Settings.AUDIT));
-            Logging.applyToServer(
-                    configuration.get(Settings.LOG_LEVEL).name(),
-                    configuration.get(Settings.LOG_FORMAT).name());
-            Logging.redirect(configuration);
+            Logging.applyToServer(configuration);
             LibraryLogging.install();
             log.attach();
             suggestTraining();

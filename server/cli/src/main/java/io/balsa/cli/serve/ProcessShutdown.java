@@ -139,7 +139,7 @@ final class ProcessShutdown {
             if (failure instanceof OutOfMemoryError) {
                 haltWith(OUT_OF_MEMORY);
             }
-            // Not created earlier, because the first logger fixes the configuration of all.
+            // Not created earlier, so that Logback is configured only once.
             LoggerFactory.getLogger(ProcessShutdown.class)
                     .error("uncaught exception in thread {}", thread.getName(), failure);
         });

@@ -1,6 +1,8 @@
 package io.balsa.cli.terminal;
 
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.util.ContextInitializer;
+import ch.qos.logback.core.joran.spi.JoranException;
 
 import io.balsa.server.Server;
 import io.balsa.server.config.ServerConfig;
@@ -23,6 +25,7 @@ public final class Logging {
     private static final String FORMAT = "balsa.log.format";
     private static final String AUDIT = "balsa.log.audit";
     private static final String APPENDER = "balsa.log.appender";
+    private static final String QUEUE = "queue";
     private static final String FILE = "logback.configurationFile";
 
     /// This logger prints a stack trace for a wrong host name, which the command reports in one
@@ -52,7 +55,7 @@ public final class Logging {
         apply("WARN", "TEXT");
     }
 
-    /// Sets the log level and format. Must be called before the first logger is created.
+    /// Sets the log level and format, which Logback reads when it is configured.
     ///
     /// @param level one of trace, debug, info, warn and error
     /// @param format text, or json for one object per line
@@ -67,24 +70,30 @@ public final class Logging {
 
     /// Configures asynchronous logging for a server, so that its threads never block on the log's
     /// reader. Call [#flush()] before exiting.
-    public static void applyToServer(String level, String format) {
-        System.setProperty(APPENDER, "queue");
-        apply(level, format);
-        InternalLoggerFactory.setDefaultFactory(Slf4JLoggerFactory.INSTANCE);
-    }
-
-    /// Sends a server's log to its outputs instead of stderr. Call it after [#applyToServer].
     ///
     /// @throws CommandLineFailure if a file cannot be opened
-    public static void redirect(ServerConfig config) {
+    public static void applyToServer(ServerConfig config) {
+        System.setProperty(APPENDER, QUEUE);
+        System.setProperty(AUDIT, level(config.get(Settings.AUDIT)));
+        apply(config.get(Settings.LOG_LEVEL).name(), config.get(Settings.LOG_FORMAT).name());
+        InternalLoggerFactory.setDefaultFactory(Slf4JLoggerFactory.INSTANCE);
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
-            new LogOutputs(context.getLogger("ROOT"), config).redirect();
+            var root = context.getLogger("ROOT");
+            // Any class may have created a logger already, which configured Logback for a command.
+            if (root.getAppender(QUEUE) == null) {
+                reconfigure(context);
+            }
+            new LogOutputs(root, config).redirect();
         }
     }
 
-    /// Configures the audit log. Must be called before the first logger is created.
-    public static void audit(Audit requests) {
-        System.setProperty(AUDIT, level(requests));
+    private static void reconfigure(LoggerContext context) {
+        context.reset();
+        try {
+            new ContextInitializer(context).autoConfig();
+        } catch (JoranException broken) {
+            throw CommandLineFailure.failed("cannot configure the log: " + broken, broken);
+        }
     }
 
     private static String level(Audit requests) {

@@ -76,6 +76,27 @@ class ServeIT {
         }
     }
 
+    /// Reading the configuration loads the libraries of these features, which create loggers.
+    @Test
+    void logsAndAuditsWithTheOptionalFeaturesOn() throws Exception {
+        var key = Files.writeString(directory.resolve("jwt"), "0123456789abcdef".repeat(4));
+        try (var member =
+                alone(
+                        "a",
+                        "--set=logging.audit=changes",
+                        "--set=auth.token=HS256",
+                        "--set=auth.jwt_private_key_file=" + key,
+                        "--set=backup.url=" + directory.resolve("backup"),
+                        "--set=tracing.endpoint=http://127.0.0.1:1/v1/traces")) {
+            var client = member.await("clients at ([^ ,]+)").group(1);
+            member.await("ready to serve");
+
+            assertThat(CliRunner.run("put", "-e", client, "audited", "1").exitCode()).isZero();
+
+            assertThat(member.terminate()).anyMatch(line -> line.matches(".* audit - .*audited.*"));
+        }
+    }
+
     /// The clusters stay separate: the leader continues, and the other member never gets a quorum.
     @Test
     void membersOfDifferentClustersRejectEachOther() throws Exception {
