@@ -2,7 +2,8 @@
 spec:
   containers:
     - name: etcd
-      image: balsa:local
+      # `kubeadm upgrade` fails unless the tag is a version.
+      image: balsa:0.0.0-local
       # kubeadm's keys and data directory are readable only by root.
       securityContext: {runAsUser: 0, runAsGroup: 0}
       # Without a memory limit, the heap could grow to a quarter of the node's memory.

@@ -28,7 +28,7 @@ END
     must kubectl create --filename <(manifest "$1" "$pod" ".metadata.name += \"-node-$1\" | .spec.nodeName = \"node-$1\"
       | .metadata.annotations[\"kubernetes.io/config.mirror\"] = \"static\"")
   done
-  await 'the manifest is patched' prints 'balsa:local 0' \
+  await 'the manifest is patched' prints 'balsa:0.0.0-local 0' \
     manifest "$1" etcd '.spec.containers[0] | "\(.image) \(.securityContext.runAsUser)"'
 }
 

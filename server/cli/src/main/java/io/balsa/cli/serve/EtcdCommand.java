@@ -90,7 +90,7 @@ public final class EtcdCommand implements Callable<Integer> {
             var log = LoggerFactory.getLogger(EtcdCommand.class);
             flags.warnings().forEach(log::warn);
             settings.notes().forEach(log::info);
-            settings.directory().importRestore(config);
+            settings.directory().prepare(config);
         });
     }
 

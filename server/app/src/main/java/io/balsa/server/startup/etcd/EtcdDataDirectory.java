@@ -1,6 +1,9 @@
 package io.balsa.server.startup.etcd;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -47,18 +50,27 @@ import java.util.zip.CRC32C;
 /// that directory. Other files do not matter.
 ///
 ///     member/snap, member/wal    etcd's, after `etcdutl snapshot restore`
+///     member/snap                otherwise a file, which keeps etcd from starting here
 ///     member/balsa               the member's data directory
 ///     member/balsa.importing     the same, until an import is complete
 ///
 /// An import writes `balsa.importing`, moves `snap` into it, and renames it. After a crash before
-/// the move it starts over, and after the move it only renames. So `snap` is always news: if it
-/// appears next to `balsa`, etcd or a restore has been here since. No file of etcd is changed or
+/// the move it starts over, and after the move it only renames. So a database in `snap` is always news:
+/// if it appears next to `balsa`, etcd or a restore has been here since. No file of etcd is changed or
 /// deleted.
 public final class EtcdDataDirectory {
     private static final String IMPORTED = "imported-snap";
 
+    private static final String GUARD =
+            """
+            This directory holds the data of Balsa, in member/balsa. etcd cannot read it, and would
+            start an empty cluster here. It needs a directory of this name, so this file stops it.
+            To migrate to etcd, save a snapshot, and restore it into an empty directory.
+            """;
+
     private final Path root;
     private final Path snap;
+    private final Path defaultWal;
     private final Path wal;
     private final Path importing;
 
@@ -66,7 +78,8 @@ public final class EtcdDataDirectory {
     public EtcdDataDirectory(Path root, @Nullable Path wal) {
         this.root = root;
         this.snap = root.resolve("member/snap");
-        this.wal = wal == null ? root.resolve("member/wal") : wal;
+        this.defaultWal = root.resolve("member/wal");
+        this.wal = wal == null ? defaultWal : wal;
         this.importing = root.resolve("member/balsa.importing");
     }
 
@@ -94,8 +107,20 @@ public final class EtcdDataDirectory {
         }
     }
 
-    /// Imports what `etcdutl snapshot restore` has left, if anything.
-    public void importRestore(ServerConfig config) throws StartException {
+    /// Imports what `etcdutl snapshot restore` has left, if anything, and locks etcd out.
+    public void prepare(ServerConfig config) throws StartException {
+        importRestore(config);
+        try {
+            if (!DataDirectory.exists(root) && !FileStatus.exists(snap)) {
+                FileDisk.createDirectory(root.resolve("member").toAbsolutePath());
+                Files.writeString(snap, GUARD, CREATE_NEW, WRITE, SYNC);
+            }
+        } catch (IOException failure) {
+            throw new StartException("cannot create %s: %s".formatted(snap, failure), failure);
+        }
+    }
+
+    private void importRestore(ServerConfig config) throws StartException {
         var restore = pendingRestore();
         try {
             if (restore.isPresent()) {
@@ -118,10 +143,12 @@ public final class EtcdDataDirectory {
 
     private Optional<RestoredWal> pendingRestore() throws StartException {
         try {
-            var restore = RestoredWal.read(wal);
+            // A restore without `--wal-dir` has left its log in the default place.
+            var restore = RestoredWal.read(RestoredWal.segments(wal).isEmpty() ? defaultWal : wal);
             var hasDatabase = FileStatus.exists(snap.resolve("db"));
             if (restore.isEmpty() && (hasDatabase || !RestoredWal.segments(wal).isEmpty())) {
-                throw new StartException(migrationAdvice(), null);
+                throw new StartException(
+                        DataDirectory.exists(data()) ? intruderAdvice() : migrationAdvice(), null);
             }
             if (hasDatabase
                     && (DataDirectory.exists(data())
@@ -138,6 +165,15 @@ public final class EtcdDataDirectory {
             throw new StartException(
                     "cannot read the log in %s: %s".formatted(wal, failure), failure);
         }
+    }
+
+    private String intruderAdvice() {
+        return """
+        etcd has run in %s, as after 'kubeadm upgrade' without Balsa's patch. It has started with \
+        an empty store. Balsa's data is still there, in %s, and nothing has been changed. To go on \
+        with that data, move %s and %s away. They hold only what was written to etcd since\
+        """
+                .formatted(root, data(), snap, wal);
     }
 
     private String migrationAdvice() {
@@ -209,8 +245,8 @@ public final class EtcdDataDirectory {
         return ByteBuffer.wrap(Sha256.digest().digest(origin.array())).getLong();
     }
 
-    /// Not a constant: the directory is checked before the log is configured, and the first logger
-    /// fixes that configuration.
+    /// Not a constant: the directory is checked before the log is configured, which would then
+    /// happen twice.
     private static Logger log() {
         return LoggerFactory.getLogger(EtcdDataDirectory.class);
     }

@@ -70,6 +70,26 @@ class EtcdDataDirectoryTest {
     }
 
     @Test
+    void importsARestoreThatWasMadeWithoutTheLogsDirectory() throws Exception {
+        restore(RESTORED, root.resolve("member/wal"), 1);
+
+        assertThat(DataDirectory.exists(start(root.resolve("fast")))).isTrue();
+    }
+
+    @Test
+    void namesItsOwnDataIfEtcdHasRunBesideIt() throws Exception {
+        restore(RESTORED, root.resolve("member/wal"), 1);
+        var data = start(null);
+        assertThat(root.resolve("member/snap")).isRegularFile();
+
+        Files.write(restore(RESTORED, root.resolve("other"), 1), new byte[0]);
+        FileDisk.deleteDirectory(root.resolve("member/wal"));
+        Files.move(root.resolve("other"), root.resolve("member/wal"));
+
+        assertIsRejected("Balsa's data is still there, in " + data);
+    }
+
+    @Test
     void aRestoredClusterDiffersFromTheOneThatWroteItsSnapshot() throws Exception {
         restore(RESTORED, root.resolve("member/wal"), 1);
         var first = DataDirectory.ownerOf(start(null)).orElseThrow().cluster();
@@ -161,7 +181,7 @@ class EtcdDataDirectoryTest {
 
     private Path start(@Nullable Path wal) throws Exception {
         var directory = new EtcdDataDirectory(root, wal);
-        directory.importRestore(
+        directory.prepare(
                 ConfigReader.withoutFile(Map.of("internal.log_segment_bytes", "1048576")));
         return directory.data();
     }
@@ -174,6 +194,7 @@ class EtcdDataDirectoryTest {
                         sourceCluster,
                         new EntryId(1, 1),
                         Progress.IGNORED);
+        Files.deleteIfExists(root.resolve("member/snap"));
         var snap = Files.createDirectories(root.resolve("member/snap"));
         try (var database = Files.newOutputStream(snap.resolve("db"));
                 var in = getClass().getResourceAsStream(log)) {
