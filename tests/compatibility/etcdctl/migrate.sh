@@ -50,10 +50,10 @@ start_etcd() {
   old auth enable
 }
 
-# Transactions, deletions and leases, until etcd rejects puts.
+# Transactions, deletions and leases, until etcd rejects them.
 write_until_rejected() {
   local number=0 lease
-  until grep -q 'space exceeded' "$work_dir/etcdctl.log"; do
+  until grep -q 'corrupt cluster' "$work_dir/etcdctl.log"; do
     number=$((number + 1))
     printf '\nput both/a %s\nput both/b %s\n\n\n' "$number" "$number" | old txn || continue
     old del both/a || continue
@@ -102,14 +102,18 @@ step 'Interrupt, resume and switch'
 kill "$copying"
 wait "$copying" || true
 cat "$work_dir/first.log"
-migrate --switch | tee "$work_dir/second.log"
-kill "$load"
-wait "$writer" || true
+migrate --switch >"$work_dir/second.log" 2>&1 &
+switching=$!
+others+=("$switching")
+await 'it has switched' grep -q 'keeping the leases alive' "$work_dir/second.log"
+cat "$work_dir/second.log"
+kill "$load" "$switching"
+wait "$writer" "$switching" || true
 
 step 'Compare'
 if old put late x; then fail 'etcd accepts puts'; else ok 'etcd now rejects puts'; fi
 if grep -q 'checksums match' "$work_dir/second.log"; then ok 'it compared checksums'; else fail 'it compared no checksums'; fi
-(migrate --switch >/dev/null) # The writer may have deleted a key since.
+old alarm disarm # So that it serves reads again.
 content "${survivors%,*}" >"$work_dir/there"
 content "$(client 3)" >"$work_dir/here"
 if diff "$work_dir/there" "$work_dir/here" >"$work_dir/diff.log"; then

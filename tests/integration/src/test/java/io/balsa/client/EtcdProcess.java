@@ -9,12 +9,12 @@ import java.util.Arrays;
 import java.util.Comparator;
 
 /// A member of etcd, in a process of its own.
-final class EtcdProcess implements AutoCloseable {
+public final class EtcdProcess implements AutoCloseable {
     private final Path directory = Files.createTempDirectory("etcd-test-");
     private final int port;
     private final Process process;
 
-    EtcdProcess() throws IOException {
+    public EtcdProcess() throws IOException {
         var ports = FreePorts.choose(2);
         port = ports.get(0);
         var clients = "http://127.0.0.1:" + port;
@@ -37,18 +37,22 @@ final class EtcdProcess implements AutoCloseable {
     }
 
     /// Whether `etcd` is on the path.
-    static boolean isInstalled() {
+    public static boolean isInstalled() {
         return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":"))
                 .anyMatch(directory -> Files.isExecutable(Path.of(directory, "etcd")));
     }
 
-    String endpoint() {
+    public String endpoint() {
         return "127.0.0.1:" + port;
+    }
+
+    public void kill() {
+        process.destroyForcibly().onExit().join();
     }
 
     @Override
     public void close() throws IOException {
-        process.destroyForcibly().onExit().join();
+        kill();
         try (var files = Files.walk(directory)) {
             for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);

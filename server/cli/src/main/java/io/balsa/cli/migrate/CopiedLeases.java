@@ -72,8 +72,11 @@ final class CopiedLeases {
         return updates;
     }
 
-    int count() {
-        return copies.size();
+    /// The TTL in seconds of each lease that has been copied, and has not ended in etcd.
+    Map<Long, Long> live() {
+        var live = new HashMap<>(copies);
+        live.values().removeIf(seconds -> seconds == ENDED);
+        return live;
     }
 
     private LeaseCopy copy(long id, Duration grace) {

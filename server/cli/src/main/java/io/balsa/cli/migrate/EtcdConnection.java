@@ -10,11 +10,14 @@ import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.Endpoint;
 import io.balsa.client.call.GrpcFailures;
+import io.balsa.wire.etcd.AlarmRequest;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.StatusRequest;
 import io.balsa.wire.etcd.StatusResponse;
+import io.balsa.wire.v1.AdminServiceGrpc;
+import io.balsa.wire.v1.ClusterHealthRequest;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -42,7 +45,7 @@ final class EtcdConnection implements AutoCloseable {
     private final List<Endpoint> endpoints;
     private final ConnectionSecurity security;
     private final @Nullable AdminToken adminToken;
-    private final @Nullable Login login;
+    private volatile @Nullable Login login;
     private final Duration timeout;
     private volatile long firstAttemptNanos = CALL_TIME.toNanos();
 
@@ -67,6 +70,18 @@ final class EtcdConnection implements AutoCloseable {
         return login != null
                 || adminToken != null
                 || (security instanceof ConnectionSecurity.Tls tls && tls.certificate() != null);
+    }
+
+    /// The name with which it logs in; null if it does not.
+    @Nullable String user() {
+        var current = login;
+        return current == null ? null : current.user();
+    }
+
+    /// Makes the next calls with the name and the password of `other`.
+    synchronized void logInLike(EtcdConnection other) {
+        login = other.login;
+        close();
     }
 
     /// Makes a call with a stub, such as `call(KVGrpc::newBlockingStub, stub -> stub.range(…))`.
@@ -114,6 +129,21 @@ final class EtcdConnection implements AutoCloseable {
                 members -> members.status(StatusRequest.getDefaultInstance()));
     }
 
+    /// Whether the cluster is one of Balsa, which has services that etcd lacks.
+    boolean isBalsa() {
+        try {
+            call(
+                    AdminServiceGrpc::newBlockingStub,
+                    admin -> admin.health(ClusterHealthRequest.getDefaultInstance()));
+            return true;
+        } catch (CommandLineFailure failure) {
+            if (Status.fromThrowable(failure).getCode() != Status.Code.UNIMPLEMENTED) {
+                throw failure;
+            }
+            return false;
+        }
+    }
+
     /// The latest revision of the cluster. The current member has applied it afterwards.
     long revision() {
         var nothing =
@@ -122,7 +152,29 @@ final class EtcdConnection implements AutoCloseable {
                         .setLimit(1)
                         .setCountOnly(true)
                         .build();
-        return call(KVGrpc::newBlockingStub, keys -> keys.range(nothing)).getHeader().getRevision();
+        try {
+            return call(KVGrpc::newBlockingStub, keys -> keys.range(nothing))
+                    .getHeader()
+                    .getRevision();
+        } catch (CommandLineFailure failure) {
+            if (Status.fromThrowable(failure).getCode() != Status.Code.DATA_LOSS) {
+                throw failure;
+            }
+            return revisionUnderAlarm();
+        }
+    }
+
+    /// With the alarm `CORRUPT`, etcd rejects reads too. A request for the alarms goes through its
+    /// log, so the member is up to date afterwards.
+    private long revisionUnderAlarm() {
+        return call(
+                MaintenanceGrpc::newBlockingStub,
+                member -> {
+                    var _ = member.alarm(AlarmRequest.getDefaultInstance());
+                    return member.status(StatusRequest.getDefaultInstance())
+                            .getHeader()
+                            .getRevision();
+                });
     }
 
     /// The channel to the current member.

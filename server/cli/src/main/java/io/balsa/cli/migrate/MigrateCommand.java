@@ -102,8 +102,8 @@ public final class MigrateCommand implements Callable<Integer> {
     @Option(
             names = "--switch",
             description = {
-                "Once Balsa has caught up, make etcd reject puts, copy the rest, and exit.",
-                "Puts fail from then until the clients have switched."
+                "Once Balsa has caught up, make etcd reject requests, and copy the rest.",
+                "Then keep the leases alive that clients renew in etcd, until etcd is stopped."
             })
     private boolean isSwitch;
 

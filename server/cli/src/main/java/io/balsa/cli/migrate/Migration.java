@@ -58,6 +58,7 @@ final class Migration {
     private final EtcdConnection balsa;
     private final CopiedLeases leases;
     private final ReplayWriter writer;
+    private final SnapshotCopy snapshots;
     private final Duration pause;
     private final Consumer<String> report;
     private long reportedAt = System.nanoTime();
@@ -72,10 +73,17 @@ final class Migration {
         this.leases = new CopiedLeases(etcd, balsa);
         this.writer = new ReplayWriter(balsa, leases, balsa.revision());
         this.report = report;
+        this.snapshots =
+                new SnapshotCopy(
+                        etcd,
+                        new CopiedUsers(etcd, balsa, report),
+                        writer,
+                        report,
+                        this::reportIfDue);
     }
 
-    /// Copies until the thread is interrupted, or, if `isSwitch`, until Balsa has everything and
-    /// etcd rejects puts.
+    /// Copies until the thread is interrupted, or, if `isSwitch`, until Balsa has everything, etcd
+    /// rejects changes, and no client can renew a lease there any more.
     ///
     /// @param temporary a directory for the snapshot
     /// @throws CommandLineFailure if the new cluster has data that is not etcd's
@@ -95,14 +103,26 @@ final class Migration {
             followForever(feed);
         }
         verify();
+        snapshots.updateUsers(temporary);
         writer.reconcileLeases(CopiedLeases.GRACE);
         var member = etcd.status().getHeader().getMemberId();
         catchUp(feed);
         try {
-            switchOver(feed, member);
+            switchOver(feed, member, temporary);
         } catch (CommandLineFailure failure) {
             throw failure.note(
-                    "etcd may reject puts: run this command again, or `etcdctl alarm disarm`.");
+                    "etcd may reject requests: run this command again, or `etcdctl alarm disarm`.");
+        }
+        relayLeases();
+    }
+
+    private void relayLeases() {
+        var live = leases.live();
+        if (!live.isEmpty()) {
+            report.accept(
+                    "keeping the leases alive that clients still renew in etcd. Stop etcd once they"
+                            + " have all moved: this command then ends");
+            new LeaseRelay(etcd, balsa, live).run();
         }
     }
 
@@ -124,14 +144,12 @@ final class Migration {
             throw differentData();
         }
         if (here == KvStore.FIRST_REVISION) {
-            new SnapshotCopy(etcd, balsa, writer, report, this::reportIfDue).run(temporary);
+            snapshots.run(temporary);
         } else if (!verify()) {
             compareKeys();
         }
         writer.reconcileLeases(CopiedLeases.GRACE);
-        report.accept(
-                "not copied: members and their settings, alarms, and changes to"
-                        + " users and roles since the snapshot");
+        report.accept("not copied: members, their settings, and alarms");
     }
 
     private void catchUp(ChangeFeed feed) throws InterruptedException {
@@ -264,29 +282,36 @@ final class Migration {
                 .orElse(null);
     }
 
-    /// Raises the NOSPACE alarm, so that etcd rejects puts, and copies the rest.
-    private void switchOver(ChangeFeed feed, long member) throws InterruptedException {
-        var alarm =
-                AlarmRequest.newBuilder()
-                        .setAction(AlarmAction.ACTIVATE)
-                        .setMemberID(member)
-                        .setAlarm(AlarmType.NOSPACE)
-                        .build();
+    /// Makes etcd reject changes, and copies the rest.
+    private void switchOver(ChangeFeed feed, long member, Path temporary)
+            throws InterruptedException {
         etcd.shortenAttempts(pause.dividedBy(2));
         balsa.shortenAttempts(pause.dividedBy(2));
         var start = System.nanoTime();
-        etcd.call(MaintenanceGrpc::newBlockingStub, stub -> stub.alarm(alarm));
-        report.accept("etcd now rejects puts (to roll back, run `etcdctl alarm disarm`)");
-        // etcd still accepts deletions, and expires leases.
+        var rejected = freeze(member);
+        report.accept(
+                "etcd now rejects %s (to roll back, run `etcdctl alarm disarm`)"
+                        .formatted(rejected));
         var isBehind = true;
         while (isBehind) {
             isBehind = round(feed);
         }
+        snapshots.updateUsers(temporary);
         writer.reconcileLeases(Duration.ZERO);
         report.accept(
                 ("Balsa has all of etcd's data, including %d leases, after %d ms."
                                 + " Switch the clients over now")
-                        .formatted(leases.count(), since(start).toMillis()));
+                        .formatted(leases.live().size(), since(start).toMillis()));
+    }
+
+    /// With the alarm `CORRUPT`, etcd changes no key and no lease, not even by expiry. Balsa has
+    /// only `NOSPACE`, which still allows deletions. Returns what is rejected.
+    private String freeze(long member) {
+        var alarm = AlarmRequest.newBuilder().setAction(AlarmAction.ACTIVATE).setMemberID(member);
+        var isEtcd = !etcd.isBalsa();
+        var request = alarm.setAlarm(isEtcd ? AlarmType.CORRUPT : AlarmType.NOSPACE).build();
+        etcd.call(MaintenanceGrpc::newBlockingStub, stub -> stub.alarm(request));
+        return isEtcd ? "reads and writes" : "puts";
     }
 
     private static Duration since(long nanos) {

@@ -8,6 +8,7 @@ import io.balsa.cli.CliRunner;
 import io.balsa.cli.member.ConnectionOptions;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.KeyRange;
+import io.balsa.server.Server;
 import io.balsa.testkit.TestCluster;
 import io.balsa.wire.etcd.AuthGrpc;
 import io.balsa.wire.etcd.AuthUserAddRequest;
@@ -41,12 +42,14 @@ import java.util.stream.Stream;
 class MigrateCommandIT {
     @RegisterExtension final TestCluster cluster = new TestCluster();
 
+    private Server source;
     private String old = "";
     private String target = "";
 
     @BeforeEach
     void start() throws Exception {
-        old = TestCluster.endpoint(cluster.alone(Map.of()));
+        source = cluster.alone(Map.of());
+        old = TestCluster.endpoint(source);
         target = TestCluster.endpoint(cluster.alone(Map.of()));
     }
 
@@ -69,8 +72,15 @@ class MigrateCommandIT {
                 "user grant-role ann some",
                 "auth enable");
 
-        assertThat(on(target, "migrate --switch --from-user root:secret --from " + old))
-                .contains("the checksums match at revision 8", "including 2 leases");
+        var command =
+                "migrate --switch --timeout 3s --from-user root:secret --from %s -e %s"
+                        .formatted(old, target);
+        var migration =
+                CompletableFuture.supplyAsync(
+                        () -> CliRunner.run(command.split(" ", -1)), Thread::startVirtualThread);
+        TestCluster.await(() ->
+                migration.isDone() || on(old, "alarm list --user root:secret").contains("NOSPACE"));
+        assertThat(migration).as("it renews the leases").isNotDone();
 
         for (var read :
                 List.of(
@@ -83,8 +93,39 @@ class MigrateCommandIT {
         assertThat(on(target, "lease timetolive --keys --user root:secret " + lease))
                 .contains("leased");
         assertThat(run(old, "put a 5 --user ann:word").err()).contains("space exceeded");
+        source.close();
+        assertThat(migration.join().exitCode()).as(migration.join().err()).isZero();
+        assertThat(migration.join().out())
+                .contains("the checksums match at revision 8", "including 2 leases");
         assertThat(on(target, "put a 5 --user ann:word")).contains("revision 9");
         assertThat(run(target, "put b 5 --user ann:word").err()).contains("permission denied");
+    }
+
+    @Test
+    void withdrawsWhatWasWithdrawnSinceTheFirstCopy() {
+        addUser("root", "secret");
+        on(old, "put a 1", "user grant-role root root", "user add ann:word", "user add bob:word");
+        on(old, "role add some", "role grant-permission some a", "role grant-permission some b");
+        on(old, "user grant-role ann some", "auth enable");
+        on(target, "migrate --switch --from-user root:secret --from " + old);
+        for (var change :
+                List.of(
+                        "alarm disarm",
+                        "user delete bob",
+                        "role revoke-permission some b",
+                        "user passwd ann:other",
+                        "user passwd root:new")) {
+            on(old, change + " --user root:secret");
+        }
+
+        on(target, "migrate --switch --user root:secret --from-user root:new --from " + old);
+
+        for (var read : List.of("user list", "role get some", "user get ann")) {
+            var asRoot = read + " --user root:new";
+            assertThat(on(target, asRoot)).isEqualTo(on(old, asRoot));
+        }
+        assertThat(run(target, "get a --user ann:word").err()).contains("authentication failed");
+        assertThat(on(target, "get a --user ann:other")).contains("1");
     }
 
     /// With a bcrypt hash, as etcd has them.
@@ -168,16 +209,15 @@ class MigrateCommandIT {
                         .setKey(copyFromUtf8(range.getFirst()))
                         .setRangeEnd(copyFromUtf8(range.getLast()));
             }
-            if (isLease) {
-                on(old, "lease revoke %x".formatted(lease));
-            } else {
+            if (!isLease) {
                 etcd.call(KVGrpc::newBlockingStub, keys -> keys.txn(deletion.build()));
             }
+            on(old, "lease revoke %x".formatted(lease));
         }
         on(old, "put last 1");
 
         assertThat(on(target, "migrate --switch --from " + old))
-                .contains("the checksums match at revision 43");
+                .contains("the checksums match at revision " + (isLease ? 43 : 44));
     }
 
     @Test
