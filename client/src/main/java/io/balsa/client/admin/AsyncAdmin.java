@@ -1,5 +1,7 @@
 package io.balsa.client.admin;
 
+import com.google.protobuf.ByteString;
+
 import io.balsa.client.BalsaClient;
 import io.balsa.client.CallFailure;
 import io.balsa.client.Endpoint;
@@ -8,6 +10,8 @@ import io.balsa.client.call.CallRequest;
 import io.balsa.client.call.CallRequest.RetryPolicy;
 import io.balsa.client.call.CallRequest.Target;
 import io.balsa.client.call.Clients;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.v1.AddLearnerRequest;
 import io.balsa.wire.v1.AdminServiceGrpc;
 import io.balsa.wire.v1.ChangeMembershipRequest;
@@ -232,7 +236,17 @@ public final class AsyncAdmin {
     /// Streams a snapshot of this member's whole store to `to`. It can be restored as a new cluster
     /// with `balsa restore`, or by etcd. It has no timeout.
     public SnapshotDownload downloadSnapshot(Endpoint member, OutputStream to) {
-        return SnapshotDownload.start(callContext, member, to);
+        var anyKey = ByteString.copyFrom(new byte[1]);
+        var read = RangeRequest.newBuilder().setKey(anyKey).setCountOnly(true).build();
+        var caughtUp = one(KVGrpc.getRangeMethod(), read, member, RetryPolicy.IDEMPOTENT);
+        return SnapshotDownload.start(callContext, member, to, caughtUp);
+    }
+
+    /// Like [#downloadSnapshot], but a member without a quorum sends what it has, which may lack
+    /// acknowledged writes.
+    public SnapshotDownload downloadStaleSnapshot(Endpoint member, OutputStream to) {
+        return SnapshotDownload.start(
+                callContext, member, to, CompletableFuture.completedFuture(true));
     }
 
     private <Q, A> CompletableFuture<A> one(

@@ -22,8 +22,20 @@ public final class SnapshotDownload {
 
     private SnapshotDownload() {}
 
-    static SnapshotDownload start(CallContext callContext, Endpoint member, OutputStream to) {
+    /// @param ready the transfer begins when this completes, and fails if this does
+    static SnapshotDownload start(
+            CallContext callContext, Endpoint member, OutputStream to, CompletableFuture<?> ready) {
         var download = new SnapshotDownload();
+        var unused =
+                ready.thenRun(() -> download.transfer(callContext, member, to))
+                        .exceptionally(failure -> {
+                            download.end.completeExceptionally(failure.getCause());
+                            return null;
+                        });
+        return download;
+    }
+
+    private void transfer(CallContext callContext, Endpoint member, OutputStream to) {
         var call =
                 callContext
                         .connections()
@@ -40,21 +52,19 @@ public final class SnapshotDownload {
                             var part = parts.next();
                             part.getBlob().writeTo(to);
                             received += part.getBlob().size();
-                            download.receivedBytes = received;
-                            download.leftBytes = part.getRemainingBytes();
+                            receivedBytes = received;
+                            leftBytes = part.getRemainingBytes();
                         }
-                        download.end.complete(null);
+                        end.complete(null);
                     } catch (StatusRuntimeException failure) {
-                        download.end.completeExceptionally(GrpcFailures.of(failure, member, false));
+                        end.completeExceptionally(GrpcFailures.of(failure, member, false));
                     } catch (IOException | RuntimeException failure) {
                         // Otherwise the member would wait for a timeout, and serve no other
-                        // snapshot
-                        // meanwhile.
+                        // snapshot meanwhile.
                         call.cancel("the snapshot cannot be written", failure);
-                        download.end.completeExceptionally(failure);
+                        end.completeExceptionally(failure);
                     }
                 });
-        return download;
     }
 
     /// Completes when the whole snapshot has been written. Fails with a [CallFailure] if the stream

@@ -1,7 +1,7 @@
 /** What can be restored, and a download of the store. */
 import {html, useRef, useState} from './preact.js';
 import {Commands, download} from './actions.js';
-import {connection, isLeaderless, stream} from './api.js';
+import {connection, isLeaderless, read, stream} from './api.js';
 import {toArray} from './bytes.js';
 import {Card, Failure, Notice, Stat, Title} from './components.js';
 import {BackupAge} from './overview.js';
@@ -17,6 +17,8 @@ function Snapshot() {
         const parts = [];
         let bytes = 0;
         try {
+            // A member that is cut off would send old data.
+            await read('kv/range', {key: btoa('\0'), count_only: true}, running.current.signal);
             for await (const {blob} of stream('maintenance/snapshot', {}, running.current.signal)) {
                 const part = toArray(atob(blob ?? ''));
                 parts.push(new Blob([part]));

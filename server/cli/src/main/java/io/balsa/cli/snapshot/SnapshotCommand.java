@@ -32,18 +32,29 @@ public final class SnapshotCommand {
     void save(
             @Parameters(paramLabel = "FILE", description = "The snapshot file to create.")
                     Path file,
+            @Option(
+                            names = "--stale",
+                            description =
+                                    "Save what a member has even without a quorum. The snapshot"
+                                            + " may then lack acknowledged writes.")
+                    boolean isStale,
             @Mixin ClientCommandOptions options) {
         var output = options.output();
         var client = options.client();
         try {
-            SnapshotSummary.save(file, out -> receive(client, out), output.err()).print(output);
+            SnapshotSummary.save(file, out -> receive(client, isStale, out), output.err())
+                    .print(output);
         } catch (IOException failure) {
             throw SnapshotSummary.failure("cannot save " + file, failure);
         }
     }
 
-    private static void receive(CommandLineClient client, OutputStream out) {
-        var download = client.admin().downloadSnapshot(client.awaitCluster(), out);
+    private static void receive(CommandLineClient client, boolean isStale, OutputStream out) {
+        var member = client.awaitCluster();
+        var download =
+                isStale
+                        ? client.admin().downloadStaleSnapshot(member, out)
+                        : client.admin().downloadSnapshot(member, out);
         client.await(
                 () ->
                         download.bytes() == 0

@@ -43,6 +43,24 @@ class SnapshotCommandIT {
     @TempDir private Path directory;
 
     @Test
+    void savesAtAMemberWithoutAQuorumOnlyIfAStaleCopyIsWanted() throws Exception {
+        var settings = cluster.settingsOfThree();
+        settings.forEach(each -> each.put("internal.request_timeout_ms", "1000"));
+        var servers = cluster.startAll(settings);
+        var survivor = TestCluster.endpoint(servers.getLast());
+        run("put", "a", "1", "-e", survivor);
+        servers.subList(0, 2).forEach(Server::closeWithoutTransfer);
+        var file = directory.resolve("saved");
+
+        var refused = CliRunner.run("snapshot", "save", "" + file, "-e", survivor, "--timeout=2s");
+
+        assertThat(refused.exitCode()).as(refused.err()).isNotZero();
+        assertThat(file).doesNotExist();
+        assertThat(run("snapshot", "save", "" + file, "-e", survivor, "--stale"))
+                .startsWith("revision 2, 1 keys");
+    }
+
+    @Test
     void restoresAMemberFromAnotherClustersSnapshot() throws Exception {
         var old = TestCluster.endpoint(cluster.alone());
         run("put", "a", "1", "-e", old);

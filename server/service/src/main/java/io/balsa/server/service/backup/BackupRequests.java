@@ -22,6 +22,9 @@ import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.wire.v1.Reason;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -37,6 +40,7 @@ import java.util.function.Supplier;
 /// space of compacted values from being freed. So each runs on a background thread instead of a
 /// worker, and only one of a kind at a time.
 public final class BackupRequests {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupRequests.class);
     private static final int REPORTED_MAX = 10;
 
     private final BackupFactory factory;
@@ -98,17 +102,22 @@ public final class BackupRequests {
         return view.thenApply(_ -> true);
     }
 
-    /// Without a quorum, falls back to this member's local state. The pipeline has ensured that the
-    /// member is not still catching up. A member that is removed or has stepped aside does not: its
-    /// cluster has moved on.
+    /// Without a quorum, falls back to this member's local state, as etcd does. The pipeline has
+    /// ensured that the member is not still catching up. A member that is removed or has stepped
+    /// aside does not: its cluster has moved on.
     private CompletableFuture<StoreContent> content(Call call) {
         return content(call, Consistency.LINEARIZABLE)
                 .exceptionallyCompose(failure ->
                         RequestFailure.problem(failure) == null
                                         && factory.store().refusal() == null
                                         && !NotAMember.isRemoved(factory.store().state())
-                                ? content(call, Consistency.LOCAL)
+                                ? staleContent(call)
                                 : failedFuture(failure));
+    }
+
+    private CompletableFuture<StoreContent> staleContent(Call call) {
+        LOG.warn("sending a snapshot without a quorum: it may lack acknowledged writes");
+        return content(call, Consistency.LOCAL);
     }
 
     private CompletableFuture<StoreContent> content(Call call, Consistency consistency) {
