@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.ClientOptions.Login;
+import io.balsa.wire.etcd.AuthGrpc;
+import io.balsa.wire.etcd.AuthenticateRequest;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -60,6 +62,31 @@ class RootPasswordTest {
         members.advance(Duration.ofSeconds(10));
 
         assertThat(member.running().member().store().auth().revision()).isEqualTo(before);
+    }
+
+    @Test
+    void theFirstLoginWorksOnceTheMemberIsReady() throws IOException {
+        var member = members.start(VirtualMembers.settings(1, 1, withPassword("secret")));
+
+        members.runUntil(() -> member.isUp() && member.running().member().readiness().isReady());
+
+        var login = AuthenticateRequest.newBuilder().setName("root").setPassword("secret").build();
+        var response = AuthGrpc.newBlockingStub(members.channel(member)).authenticate(login);
+        assertThat(response.getToken()).isNotEmpty();
+    }
+
+    @Test
+    void onlyThePasswordInitializesAnEmptyMember() throws IOException {
+        var http = members.http();
+        var settings = VirtualMembers.settings(1, 1, withPassword("secret"));
+        settings.put("cluster.bootstrap", "false");
+        var member = members.start(settings);
+
+        assertThat(http.post(member, "/admin/init", "{}")).startsWith("401");
+        assertThat(http.post(member, "/init", "", "authorization", "Bearer guess"))
+                .startsWith("401");
+        assertThat(http.post(member, "/init", "", "authorization", "Bearer secret"))
+                .startsWith("200");
     }
 
     private Map<String, String> withPassword(String password) throws IOException {

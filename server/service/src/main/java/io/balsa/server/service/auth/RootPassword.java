@@ -31,6 +31,8 @@ public final class RootPassword {
     private final Scheduler clock;
     private final Requester requester = new Requester(this, this, new Cancellation());
 
+    private final @Nullable Secret password;
+
     private volatile boolean isApplied;
 
     /// A password, which is kept out of logs.
@@ -41,7 +43,8 @@ public final class RootPassword {
         }
     }
 
-    private RootPassword(Login login, Scheduler clock) {
+    private RootPassword(@Nullable Secret password, Login login, Scheduler clock) {
+        this.password = password;
         this.login = login;
         this.clock = clock;
     }
@@ -50,7 +53,7 @@ public final class RootPassword {
     ///
     /// @param password null to leave authentication as it is
     public static RootPassword start(@Nullable Secret password, Login login, Scheduler clock) {
-        var task = new RootPassword(login, clock);
+        var task = new RootPassword(password, login, clock);
         task.isApplied = password == null;
         if (password != null) {
             clock.execute(() -> task.apply(password.text));
@@ -61,6 +64,23 @@ public final class RootPassword {
     /// Whether authentication is about to be enabled. No client may be served until it is.
     public boolean isPending() {
         return !isApplied && !login.store().auth().isEnabled();
+    }
+
+    /// Whether `root` can log in with the configured password, or there is none.
+    public boolean isApplied() {
+        return isApplied;
+    }
+
+    /// Whether a client knows the configured password; true if there is none. It takes as long as a
+    /// login, and shares the limits of logins, so that it does not help to guess.
+    public CompletableFuture<Boolean> isKnownBy(Requester client, @Nullable String guess) {
+        if (password == null || guess == null) {
+            return completedFuture(password == null);
+        }
+        var passwords = login.passwords();
+        return passwords
+                .hash(client, password.text)
+                .thenCompose(hash -> passwords.check(client, ROOT, guess, hash));
     }
 
     private void apply(String password) {

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// Checks whether this member can serve a linearizable read now, by serving one.
@@ -25,6 +26,7 @@ public final class ReadinessProbe {
 
     private final ServiceRuntime runtime;
     private final ReplicatedStore store;
+    private final BooleanSupplier hasRootPassword;
 
     private final CompletableFuture<Void> firstReady = new CompletableFuture<>();
     private volatile boolean isReady;
@@ -35,7 +37,10 @@ public final class ReadinessProbe {
     private Consumer<Boolean> listener = _ -> {};
     private boolean hasEnded;
 
-    public ReadinessProbe(ReplicatedStore store, ServiceRuntime runtime) {
+    /// @param hasRootPassword false until the configured password of `root` is in effect
+    public ReadinessProbe(
+            ReplicatedStore store, BooleanSupplier hasRootPassword, ServiceRuntime runtime) {
+        this.hasRootPassword = hasRootPassword;
         this.store = store;
         this.runtime = runtime;
     }
@@ -115,9 +120,16 @@ public final class ReadinessProbe {
                             synchronized (this) {
                                 inFlight = null;
                             }
-                            report.complete(report(since, failure));
+                            report.complete(
+                                    report(since, failure != null ? failure : authenticationGap()));
                         });
         return report.copy();
+    }
+
+    private @Nullable Exception authenticationGap() {
+        return hasRootPassword.getAsBoolean()
+                ? null
+                : new IllegalStateException("the member is applying auth.root_password_file");
     }
 
     private Report report(long since, @Nullable Throwable failure) {

@@ -157,9 +157,14 @@ public final class Member implements AutoCloseable {
                         tuning.queuedLoginsMax(),
                         deadlines.timeoutNanos());
         this.login = new Login(store, passwords, tokens, runtime.random());
+        var rootPassword = RootPassword.start(settings.access().rootPassword(), login, scheduler);
         this.pipeline =
-                new Pipeline(accessControl(tokens, raft), admission, environment.audit(), runtime);
-        this.membership = membership(electionNanos);
+                new Pipeline(
+                        accessControl(tokens, rootPassword, raft),
+                        admission,
+                        environment.audit(),
+                        runtime);
+        this.membership = membership(rootPassword, electionNanos);
         this.watches = WatchHub.start(replica, events, settings.watches(), runtime);
         this.states =
                 node.listen(state -> {
@@ -169,7 +174,7 @@ public final class Member implements AutoCloseable {
 
         this.leases = LeaseRequests.start(requests, leaseClock, electionNanos, runtime);
         this.locks = Locks.start(requests, watches, leases, scheduler);
-        this.readiness = new ReadinessProbe(store, runtime);
+        this.readiness = new ReadinessProbe(store, rootPassword::isApplied, runtime);
         this.leaderPresence = new LeaderPresence(node::state, electionNanos, scheduler);
         var peers = new PeerReports(runtime, node::state);
         var clock = new ClusterClock(runtime.wallClock(), scheduler::nanoTime, peers);
@@ -272,11 +277,11 @@ public final class Member implements AutoCloseable {
                 QuotaSizing.fit(settings.quota(), DiskSpace.measureCapacity(replica.upkeep())));
     }
 
-    private AccessControl accessControl(UserTokens tokens, RaftSetup<?> raft) {
+    private AccessControl accessControl(
+            UserTokens tokens, RootPassword rootPassword, RaftSetup<?> raft) {
         var adminToken = environment.adminToken();
         var authenticator =
                 new Authenticator(tokens, adminToken, settings.access().commonNameIsUser());
-        var rootPassword = RootPassword.start(settings.access().rootPassword(), login, scheduler);
         var ballot = raft.environment().store().recovery().ballot();
         return new AccessControl(store, authenticator, adminPolicy(), rootPassword, ballot);
     }
@@ -287,16 +292,20 @@ public final class Member implements AutoCloseable {
     }
 
     /// If only administrators may bootstrap a cluster, they are trusted to know that none exists.
-    private MembershipRequests membership(long electionNanos) {
+    private MembershipRequests membership(RootPassword rootPassword, long electionNanos) {
         var hasListened = new CompletableFuture<Boolean>();
-        if (adminPolicy().hasToken() || adminPolicy().admitsCertificates()) {
+        var hasAdmins = adminPolicy().hasToken() || adminPolicy().admitsCertificates();
+        if (hasAdmins) {
             hasListened.complete(true);
         } else {
             var nanos = settings.access().peerContactNanos() + electionNanos;
             scheduler.schedule(() -> hasListened.complete(true), nanos);
         }
         return new MembershipRequests(
-                new ClusterAdmin(node, deadlines), settings.access().isJoining(), hasListened);
+                new ClusterAdmin(node, deadlines),
+                settings.access().isJoining(),
+                hasAdmins ? null : rootPassword,
+                hasListened);
     }
 
     /// A removed member receives no more changes, so clients must watch at another member.

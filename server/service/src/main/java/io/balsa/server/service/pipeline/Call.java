@@ -231,6 +231,10 @@ public final class Call implements CallerContext {
         return refusal;
     }
 
+    @Nullable String token() {
+        return transport.credentials().token();
+    }
+
     Identity identity() {
         return identity;
     }

@@ -1,13 +1,17 @@
 package io.balsa.server.service.pipeline;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipEntry;
+import io.balsa.server.service.auth.RootPassword;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.ClusterAdmin.ClusterChange;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.wire.v1.Reason;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -15,10 +19,14 @@ import java.util.concurrent.CompletableFuture;
 /// Creates the requests that change the cluster's membership or leader, for all APIs.
 ///
 /// @param isJoining whether this member is configured to join an existing cluster (`cluster.join`)
+/// @param rootPassword who may bootstrap a cluster; null if the admin policy decides that
 /// @param hasListened completes once the peers of any cluster that this member belongs to have had
 ///   time to contact it after startup
 public record MembershipRequests(
-        ClusterAdmin admin, boolean isJoining, CompletableFuture<?> hasListened) {
+        ClusterAdmin admin,
+        boolean isJoining,
+        @Nullable RootPassword rootPassword,
+        CompletableFuture<?> hasListened) {
 
     /// The result is the new membership.
     public Request<MembershipEntry> request(ClusterChange.Conditional change) {
@@ -42,11 +50,31 @@ public record MembershipRequests(
                                                 + " (cluster.join): add it there instead");
                             }
                             return admin.state().lastEntry().index() == 0
-                                    ? hasListened.thenCompose(
-                                            _ -> bootstrapUnlessContacted(call, voters))
+                                    ? authorize(call)
+                                            .thenCompose(_ -> hasListened)
+                                            .thenCompose(
+                                                    _ -> bootstrapUnlessContacted(call, voters))
                                     : admin.bootstrap(voters);
                         })
                 .loggedAs(AuditEvent.change("bootstrap a cluster of", voters));
+    }
+
+    /// An empty member has no users, so the caller sends the password in place of a token.
+    private CompletableFuture<Boolean> authorize(Call call) {
+        if (rootPassword == null) {
+            return completedFuture(true);
+        }
+        return rootPassword
+                .isKnownBy(call.networkRequester(), call.token())
+                .thenCompose(isKnown ->
+                        isKnown
+                                ? completedFuture(true)
+                                : failedFuture(
+                                        RequestFailure.rejected(
+                                                Reason.UNAUTHENTICATED,
+                                                "this operation requires the password in"
+                                                        + " auth.root_password_file: send"
+                                                        + " \"Authorization: Bearer PASSWORD\"")));
     }
 
     private CompletableFuture<MembershipEntry> bootstrapUnlessContacted(
