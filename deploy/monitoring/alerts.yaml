@@ -58,7 +58,7 @@ groups:
       - alert: BalsaMemberDoesNotCount
         expr: >-
           max by (namespace, job) (
-          balsa_health_problems{kind=~"member_unreachable|member_isolated|member_lagging"}
+          balsa_health_problems{kind=~"member_unreachable|members_disconnected|member_isolated|member_lagging"}
           and on (namespace, job, instance) balsa_health_from_leader == 1) > 0
         for: 2m
         labels: {severity: warning}

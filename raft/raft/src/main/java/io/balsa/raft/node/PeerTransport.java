@@ -55,6 +55,12 @@ public interface PeerTransport extends AutoCloseable {
         /// @param to another member, never this one
         void send(MemberId to, PeerMessage message);
 
+        /// Why the last attempt to reach `member` has failed; empty if it has succeeded, or the
+        /// transport cannot tell. Never blocks.
+        default String failure(MemberId member) {
+            return "";
+        }
+
         /// Closes the link. Nothing more is sent or delivered, except by calls in progress. The
         /// group may then join again. Idempotent.
         @Override

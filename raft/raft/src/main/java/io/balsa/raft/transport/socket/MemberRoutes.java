@@ -210,6 +210,12 @@ final class MemberRoutes {
         return route == null ? -1 : route.reachability.applicationVersion();
     }
 
+    /// See [Reachability#failure].
+    String failure(MemberId member) {
+        var route = routes.get(member);
+        return route == null ? "" : route.reachability.failure();
+    }
+
     /// Skips the backoff, and reconnects to `member` now. Called on the event loop.
     void reconnectNow(MemberId member) {
         var route = routes.get(member);

@@ -48,6 +48,8 @@ final class Reachability {
 
     private volatile boolean isRemoved;
 
+    private volatile String failure = "";
+
     private long changes;
     private long graceEndsAt;
     private boolean isAwaited;
@@ -104,6 +106,7 @@ final class Reachability {
     void onConnected(TrafficKind traffic) {
         changes++;
         connected.add(traffic);
+        failure = "";
         broken.remove(traffic);
         if (connected.size() == TrafficKind.values().length) {
             graceEndsAt = rateLimitedLog.nanoTime();
@@ -132,6 +135,7 @@ final class Reachability {
         if (wasConnected && disconnect.kind() == Disconnect.Kind.UNAVAILABLE) {
             graceEndsAt = rateLimitedLog.nanoTime() + GRACE_NANOS;
         }
+        failure = isConnected() ? "" : PrintableText.of(disconnect.reason());
         report(disconnect);
         if (broken.add(traffic)) {
             receivers.notifyUnreachable(member);
@@ -148,6 +152,12 @@ final class Reachability {
     /// Whether any connection to the member is open.
     boolean isConnected() {
         return !connected.isEmpty();
+    }
+
+    /// Why no connection to the member is open; empty if one is, or none has failed. Can be called
+    /// on any thread.
+    String failure() {
+        return failure;
     }
 
     boolean isBroken() {

@@ -315,6 +315,11 @@ public final class SocketTransport implements PeerTransport {
         }
 
         @Override
+        public String failure(MemberId member) {
+            return routes.failure(member);
+        }
+
+        @Override
         public void close() {
             if (isOpen.compareAndSet(true, false)) {
                 routes.leave(group);

@@ -133,6 +133,12 @@ record ClusterView(
         return follower == null ? null : follower.slowness();
     }
 
+    /// Null unless `from` reports that it is not connected with `to`. Then it is the reason, or
+    /// empty.
+    @Nullable String disconnection(MemberId from, MemberId to) {
+        return report(from).getDisconnectedFromMap().get(to.value());
+    }
+
     /// See [SteppingAside#trouble].
     String trouble(MemberId id) {
         return report(id).getTrouble();

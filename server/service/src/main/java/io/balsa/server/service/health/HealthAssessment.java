@@ -100,8 +100,10 @@ final class HealthAssessment {
         if (leader == null) {
             addNoLeader(knownRemedy);
         } else {
-            verdict.setLeader(leader.value())
-                    .setFailuresTolerated(Math.max(0, spareVoters(State.UP::equals)));
+            var broken = BrokenLinks.of(view, members);
+            broken.links().forEach(this::addBrokenLink);
+            var spare = spareVoters(State.UP::equals) - broken.dispensable().size();
+            verdict.setLeader(leader.value()).setFailuresTolerated(Math.max(0, spare));
         }
         if (isSeparate) {
             add(
@@ -215,6 +217,22 @@ final class HealthAssessment {
                                 ? "An election takes seconds. If it takes longer, check the"
                                         + " members' logs and the network between them."
                                 : REGAIN_QUORUM));
+    }
+
+    private void addBrokenLink(BrokenLinks.Link link) {
+        var other =
+                "%s at %s"
+                        .formatted(
+                                view.label(link.to()),
+                                state.membership().addresses().get(link.to()));
+        add(
+                Kind.MEMBERS_DISCONNECTED,
+                link.from(),
+                link.reason().isEmpty()
+                        ? "does not hear from " + other
+                        : "cannot connect to %s (%s)".formatted(other, link.reason()),
+                "They cannot vote for each other, so do not stop the leader. Check the network"
+                        + " between them, their certificates and their logs.");
     }
 
     /// Whether enough voters count to elect a leader and to change the membership. Without a

@@ -245,6 +245,7 @@ public final class HealthMonitor {
                 List.of(
                         state.disk(),
                         aside.trouble(),
+                        disconnectedFrom(state).keySet(),
                         verdict == null ? List.of() : VerdictLog.summary(verdict));
         if ((isDue || !summary.equals(sentSummary)) && ClusterView.isMember(state)) {
             sentSummary = summary;
@@ -288,6 +289,7 @@ public final class HealthMonitor {
                         .setFsyncP99Micros(fsyncP99Micros)
                         .setFsyncTotalMicros(fsyncTotalMicros)
                         .setTrouble(aside.trouble())
+                        .putAllDisconnectedFrom(disconnectedFrom(state))
                         .putAllSamples(samples)
                         .addAllDroppedEntries(droppedEntries)
                         .setWaitsForValue(store.isWaitingForValue())
@@ -307,6 +309,19 @@ public final class HealthMonitor {
                     .setExpiryUnixSeconds(certificate.getValue().getEpochSecond());
         }
         return report;
+    }
+
+    private Map<Long, String> disconnectedFrom(RaftState state) {
+        var reasons = new TreeMap<Long, String>();
+        for (var member : state.membership().members()) {
+            if (!member.equals(state.member())) {
+                var failure = transport.failure(member);
+                if (!failure.isEmpty() || !peers.of(member).isHeard()) {
+                    reasons.put(member.value(), failure);
+                }
+            }
+        }
+        return reasons;
     }
 
     private static State ownState(RaftState state) {

@@ -61,6 +61,11 @@ public final class PeerReports implements ClusterClock.Peers {
         boolean isFresh() {
             return ageNanos <= FRESH_NANOS;
         }
+
+        /// Whether its report is fresh, and no attempt to connect has failed since.
+        boolean isHeard() {
+            return ageNanos <= Math.min(FRESH_NANOS, disconnectedNanosAgo);
+        }
     }
 
     private static final class Peer {

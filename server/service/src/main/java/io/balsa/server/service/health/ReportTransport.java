@@ -66,6 +66,12 @@ public final class ReportTransport implements PeerTransport {
         }
     }
 
+    /// See [Link#failure].
+    String failure(MemberId member) {
+        var joined = link;
+        return joined == null ? "" : joined.failure(member);
+    }
+
     @Override
     public Link join(GroupId group, Receiver node) {
         var joined = transport.join(group, new ReportReceiver(node));

@@ -13,6 +13,7 @@ import static java.util.function.Predicate.not;
 import com.google.protobuf.ByteString;
 
 import io.balsa.kv.store.model.Bytes;
+import io.balsa.raft.model.MemberId;
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.server.service.backup.archive.Keyring;
@@ -124,6 +125,50 @@ class ClusterHealthTest {
 
         servers.subList(3, 5).forEach(SimulatedServer::start);
         assertThat(summary(healthAfter(3, observer))).isEqualTo("HEALTHY 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    3 | 2>3 3>2     | DEGRADED 0, MEMBERS_DISCONNECTED 2
+                    3 | 2>3         | DEGRADED 0, MEMBERS_DISCONNECTED 3
+                    5 | 3>2 4>2     | DEGRADED 1, MEMBERS_DISCONNECTED 2, MEMBERS_DISCONNECTED 2
+                    5 | 3>2 5>4     | DEGRADED 0, MEMBERS_DISCONNECTED 2, MEMBERS_DISCONNECTED 4
+                    """)
+    void followersThatDoNotReachEachOtherCostTolerance(int size, String cuts, String expected) {
+        var servers =
+                members.startAll(
+                        LongStream.rangeClosed(1, size)
+                                .mapToObj(id -> VirtualMembers.settings(id, size, Map.of()))
+                                .toList());
+        for (var cut : cuts.split(" ", -1)) {
+            members.cluster()
+                    .peers()
+                    .cut(MemberId.of(cut.charAt(0) - '0'), MemberId.of(cut.charAt(2) - '0'));
+        }
+
+        assertThat(summary(healthAfter(5, servers.getLast()))).isEqualTo(expected);
+
+        members.heal();
+        assertThat(summary(healthAfter(2, servers.getLast()))).isEqualTo("HEALTHY " + size / 2);
+    }
+
+    @Test
+    void aFollowerThatReturnsWithoutALinkIsNeverCalledHealthy() {
+        var servers = members.three();
+        members.advance(Duration.ofSeconds(2));
+        members.stop(servers.getLast());
+        members.advance(Duration.ofSeconds(5));
+
+        members.cluster().peers().cut(MemberId.of(3), MemberId.of(2));
+        servers.getLast().start();
+
+        for (var i = 0; i < 100; i++) {
+            members.advance(Duration.ofMillis(50));
+            assertThat(health(servers.getFirst()).getFailuresTolerated()).isZero();
+        }
     }
 
     @Test
