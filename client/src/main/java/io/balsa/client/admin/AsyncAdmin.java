@@ -98,6 +98,17 @@ public final class AsyncAdmin {
                 .thenApply(AdminMessages::health);
     }
 
+    /// The first revision that the cluster has not compacted; 0 if the member does not know it. Not
+    /// retried.
+    public CompletableFuture<Long> oldestRevision(Endpoint member) {
+        return one(
+                        AdminServiceGrpc.getHealthMethod(),
+                        ClusterHealthRequest.getDefaultInstance(),
+                        member,
+                        RetryPolicy.NEVER)
+                .thenApply(health -> health.getOldestRevision());
+    }
+
     /// When the revisions that a member has were created, in revision order. Not retried: if the
     /// member is down, this fails immediately.
     public CompletableFuture<List<TimeMark>> revisionTimes(Endpoint member) {
@@ -234,7 +245,8 @@ public final class AsyncAdmin {
     }
 
     /// Streams a snapshot of this member's whole store to `to`. It can be restored as a new cluster
-    /// with `balsa restore`, or by etcd. It has no timeout.
+    /// with `balsa restore`, or by etcd. It has all writes that were acknowledged before this call,
+    /// and fails if the member cannot confirm that in time. The transfer has no timeout.
     public SnapshotDownload downloadSnapshot(Endpoint member, OutputStream to) {
         var anyKey = ByteString.copyFrom(new byte[1]);
         var read = RangeRequest.newBuilder().setKey(anyKey).setCountOnly(true).build();

@@ -37,7 +37,9 @@ class ReloadTest {
 
     @Test
     void nospaceEndsWhenAMajorityHasRaisedTheirQuota() throws Exception {
-        var servers = members.three(Map.of("limits.store_bytes_max", "100000"));
+        var servers =
+                members.three(
+                        Map.of("limits.store_bytes_max", "100000", "history.retention_secs", "0"));
         var client = new StoreClient(members, members.leader(servers));
         for (var i = 0; i < 9; i++) {
             client.put("key", VALUE);
@@ -46,11 +48,15 @@ class ReloadTest {
 
         for (var server : servers.subList(0, 2)) {
             assertThatThrownBy(() -> client.put("key", VALUE)).hasMessageContaining("space");
-            reload(server, Map.of("limits.store_bytes_max", "1000000"));
+            reload(
+                    server,
+                    Map.of("limits.store_bytes_max", "1000000", "history.retention_secs", "0"));
         }
 
         client.put("key", VALUE);
-        reload(servers.getFirst(), Map.of("limits.store_bytes_max", "100000"));
+        reload(
+                servers.getFirst(),
+                Map.of("limits.store_bytes_max", "100000", "history.retention_secs", "0"));
         assertThatThrownBy(() -> client.put("key", VALUE)).hasMessageContaining("space");
     }
 

@@ -271,10 +271,15 @@ public record ServerConfig(
     }
 
     private Retention retention() {
-        var nanos = nanos(Settings.HISTORY_TIME);
-        var revisions = get(Settings.HISTORY_REVISIONS);
-        return get(Settings.AS_ETCD)
-                ? Retention.asInEtcd(nanos, revisions)
+        var age = find(Settings.HISTORY_TIME);
+        var count = find(Settings.HISTORY_REVISIONS);
+        var nanos = age == null ? Long.MAX_VALUE : age.toNanos();
+        var revisions = requireNonNullElse(count, Long.MAX_VALUE);
+        if (get(Settings.AS_ETCD)) {
+            return Retention.asInEtcd(nanos, revisions);
+        }
+        return age == null && count == null
+                ? Retention.withinQuota()
                 : Retention.of(nanos, revisions);
     }
 

@@ -399,9 +399,10 @@ public final class Settings {
             row(
                             "history.retention_secs",
                             SECONDS_OR_NEVER,
-                            "Compact revisions that are older than this. 0 means never."
+                            "Compact revisions that are older than this. 0 keeps all history."
+                                    + " Without a retention, the oldest goes when the"
+                                    + " [quota](operations.md#space-quota) is near."
                                     + " The leader's value counts.")
-                    .or(0)
                     .etcd("auto-compaction-retention")
                     .reloadable()
                     .shared();
@@ -410,8 +411,7 @@ public final class Settings {
                             "history.retention_revisions",
                             SIZE_OR_NEVER,
                             "Every five minutes, compact all but this many revisions. 0"
-                                    + " means never.")
-                    .or(0)
+                                    + " keeps all history.")
                     .reloadable()
                     .shared();
     public static final Setting<String> BACKUP_URL =

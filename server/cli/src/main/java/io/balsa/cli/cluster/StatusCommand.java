@@ -54,8 +54,23 @@ public final class StatusCommand implements Callable<Integer> {
                         HealthSummary.of(client, clusterStatus.responsiveEndpoints()));
         var health =
                 verdict.map(own -> clusterStatus.separateClusters().map(own::with).orElse(own));
-        options.print(json(clusterStatus, health), text(clusterStatus, health));
+        var oldest = oldestRevision(client, clusterStatus);
+        options.print(
+                json(clusterStatus, health).put("oldest_revision", oldest),
+                text(clusterStatus, health, oldest));
         return health.orElseThrow(() -> noResponse(clusterStatus)).exitCode();
+    }
+
+    /// 0 if no member tells.
+    private static long oldestRevision(CommandLineClient client, ClusterStatus clusterStatus) {
+        var members = clusterStatus.responsiveEndpoints();
+        if (members.isEmpty()) {
+            return 0;
+        }
+        var admin = client.admin().withTimeout(client.connectTimeout());
+        return client.await(
+                "querying the history",
+                admin.oldestRevision(members.getFirst()).exceptionally(_ -> 0L));
     }
 
     private static CommandLineFailure noResponse(ClusterStatus clusterStatus) {
@@ -63,8 +78,11 @@ public final class StatusCommand implements Callable<Integer> {
                 clusterStatus.reports().stream().map(ClusterStatus::describe).toList());
     }
 
-    private static String text(ClusterStatus clusterStatus, Optional<HealthSummary> health) {
-        return health.map(known -> known.text() + "\n").orElse("")
+    private static String text(
+            ClusterStatus clusterStatus, Optional<HealthSummary> health, long oldest) {
+        var history =
+                oldest > 1 ? "The history reaches back to revision %d.\n".formatted(oldest) : "";
+        return health.map(known -> known.text() + history + "\n").orElse("")
                 + table(clusterStatus)
                 + members(clusterStatus);
     }

@@ -187,6 +187,9 @@ public final class KvStore
     private Bytes backupState = Bytes.EMPTY;
     private volatile boolean needsBump;
 
+    /// Not part of the replicated state.
+    private long replayedRevision = -1;
+
     private volatile boolean isRestoring;
     private volatile RevisionTimes times = RevisionTimes.NONE;
 
@@ -466,6 +469,7 @@ public final class KvStore
         var continues = command.after() == revision();
         if (continues) {
             new ReplayExecution(store, command).run(index);
+            replayedRevision = revision();
         }
         return new KvResult.TxnResult(revision(), continues, List.of());
     }
@@ -844,6 +848,12 @@ public final class KvStore
     /// first, and again after a restore or a forced cluster.
     public Bytes backupState() {
         return backupState;
+    }
+
+    /// Whether a migration has written the latest revision, as far as the entries show that this
+    /// replica has applied since it was opened.
+    public boolean isMigrating() {
+        return replayedRevision == revision();
     }
 
     /// The sum of the [StateHash]es of the latest key-values. Cheap.

@@ -70,6 +70,11 @@ public final class StoreSpace {
                 + authBytes;
     }
 
+    /// The part of [#indexBytes] that old versions take.
+    public long historyIndexBytes() {
+        return store.historyHeapBytes();
+    }
+
     /// The [#indexBytes] after a recent command. Thread-safe.
     public long recentIndexBytes() {
         return latestIndexBytes.getOpaque();

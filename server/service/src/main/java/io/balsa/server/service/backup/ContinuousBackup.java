@@ -111,6 +111,13 @@ public final class ContinuousBackup {
         return current == null ? null : current.status();
     }
 
+    /// The latest revision that this leader knows to be restorable; 0 for none.
+    public long restorableRevision() {
+        var status = status();
+        var span = status == null ? null : status.span();
+        return span == null ? 0 : span.revision();
+    }
+
     /// Completes when the leader has tried to upload all writes so far, or after a few seconds.
     public CompletableFuture<?> flush() {
         var current = term;

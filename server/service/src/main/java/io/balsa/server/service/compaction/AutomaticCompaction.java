@@ -13,29 +13,40 @@ import io.balsa.server.service.time.TimeMarker;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/// Compacts the store when its history exceeds the retention, and frees the memory of the index.
+/// Compacts the store when its history exceeds the retention or, without one, nears the quota. It
+/// also frees the memory of the index.
 public final class AutomaticCompaction {
     private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
 
     private final ReplicatedStore store;
     private final Supplier<Retention> retention;
+    private final LongSupplier backedUp;
     private final CompactionPolicy policy;
     private final Scheduler clock;
 
     // Confined to the scheduler thread.
     private long measuredAt = -1;
     private KeyStats keyStats = new KeyStats(0, 0);
+    private long quotaTarget;
+
+    /// The revision at the first measurement. A migration may have written it.
+    private long firstRevision = -1;
 
     /// The size of the history.
     ///
     /// @param isMore whether more memory must be freed before the size is meaningful
-    private record Measured(KeyStats keyStats, boolean isMore) {
+    /// @param quotaTarget the revision to compact at to stay below the quota; 0 for none
+    private record Measured(KeyStats keyStats, boolean isMore, long quotaTarget) {
         /// Frees and measures in one step, so that no compaction can intervene.
         static Measured of(KvStore store) {
             var isMore = store.freeSome();
-            return new Measured(new KeyStats(store.revision(), store.compactedRevision()), isMore);
+            return new Measured(
+                    new KeyStats(store.revision(), store.compactedRevision()),
+                    isMore,
+                    store.isMigrating() ? 0 : HistoryExcess.target(store));
         }
     }
 
@@ -43,10 +54,12 @@ public final class AutomaticCompaction {
             ReplicatedStore store,
             TimeMarker time,
             Supplier<Retention> retention,
+            LongSupplier backedUp,
             long revisionPeriodNanos,
             Scheduler clock) {
         this.store = store;
         this.retention = retention;
+        this.backedUp = backedUp;
         this.policy =
                 new CompactionPolicy(
                         revisionPeriodNanos,
@@ -57,15 +70,18 @@ public final class AutomaticCompaction {
 
     /// Starts the periodic check, which runs until the scheduler shuts down.
     ///
+    /// @param backedUp the last revision that the quota may cost: the backup needs later ones
     /// @param revisionPeriodNanos how often the retention by revisions is enforced
     public static void start(
             ReplicatedStore store,
             TimeMarker time,
             Supplier<Retention> retention,
+            LongSupplier backedUp,
             long revisionPeriodNanos,
             Scheduler clock) {
         var compaction =
-                new AutomaticCompaction(store, time, retention, revisionPeriodNanos, clock);
+                new AutomaticCompaction(
+                        store, time, retention, backedUp, revisionPeriodNanos, clock);
         clock.repeatUnlessBusy(compaction::poll, PERIOD_NANOS);
     }
 
@@ -84,6 +100,9 @@ public final class AutomaticCompaction {
             return poll();
         }
         keyStats = measured.keyStats();
+        firstRevision = firstRevision < 0 ? keyStats.revision() : firstRevision;
+        var isWriterKnown = keyStats.revision() > firstRevision || store.isFull();
+        quotaTarget = isWriterKnown ? measured.quotaTarget() : 0;
         measuredAt = applied;
         return decide();
     }
@@ -92,6 +111,9 @@ public final class AutomaticCompaction {
         var state = store.state();
         var isLeader = state.member().equals(state.leader());
         var target = policy.target(retention.get(), keyStats, clock.nanoTime());
+        if (retention.get().fitsQuota() && quotaTarget > 0) {
+            target = Math.min(quotaTarget, backedUp.getAsLong());
+        }
         return isLeader && target > Math.max(keyStats.compacted(), 0)
                 ? store.executeAsCluster(new Command.Compact(target))
                 : CompletableFuture.completedFuture(true);

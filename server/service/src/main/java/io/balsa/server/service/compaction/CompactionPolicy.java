@@ -16,15 +16,21 @@ public final class CompactionPolicy {
     /// @param nanos the minimum time that revisions are kept
     /// @param revisions the minimum number of revisions that are kept
     /// @param periodNanos how often `nanos` is enforced
-    public record Retention(long nanos, long revisions, long periodNanos) {
+    /// @param fitsQuota whether the oldest history goes when the quota is near: see [HistoryExcess]
+    public record Retention(long nanos, long revisions, long periodNanos, boolean fitsQuota) {
         /// A retention whose history is at most a tenth older than `nanos`.
         public static Retention of(long nanos, long revisions) {
-            return new Retention(nanos, revisions, nanos / 10);
+            return new Retention(nanos, revisions, nanos / 10, false);
+        }
+
+        /// All history that the quota has room for.
+        public static Retention withinQuota() {
+            return new Retention(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, true);
         }
 
         /// etcd compacts once per retention, and at least once per hour.
         public static Retention asInEtcd(long nanos, long revisions) {
-            return new Retention(nanos, revisions, Math.min(nanos, HOURS.toNanos(1)));
+            return new Retention(nanos, revisions, Math.min(nanos, HOURS.toNanos(1)), false);
         }
     }
 

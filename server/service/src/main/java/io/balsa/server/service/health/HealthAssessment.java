@@ -244,7 +244,9 @@ final class HealthAssessment {
 
     private void checkQuota() {
         var quota = store.effectiveQuota();
-        verdict.setQuotaUsedBytes(usage.sizeBytes()).setQuotaBytes(quota.bytes());
+        verdict.setQuotaUsedBytes(usage.sizeBytes())
+                .setQuotaBytes(quota.bytes())
+                .setOldestRevision(Math.max(1, usage.compactedRevision()));
         var problem = store.noSpace();
         var cause = problem == null ? null : problem.noSpaceCause();
         if (cause != null) {

@@ -223,7 +223,12 @@ public final class Member implements AutoCloseable {
                         electionNanos,
                         scheduler);
         AutomaticCompaction.start(
-                store, time, () -> latest.history(), tuning.compactionPeriodNanos(), scheduler);
+                store,
+                time,
+                () -> latest.history(),
+                backups == null ? () -> Long.MAX_VALUE : backups::restorableRevision,
+                tuning.compactionPeriodNanos(),
+                scheduler);
         EarlySnapshots.start(store, node.trigger(), raft.snapshots().policy(), scheduler);
         quota.start();
         autopilot.start();

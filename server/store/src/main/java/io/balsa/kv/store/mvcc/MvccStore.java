@@ -495,6 +495,11 @@ public final class MvccStore implements LeaseCommands.Keys {
         return keyBytes + historySize.indexBytes();
     }
 
+    /// The part of [#keyAndHistoryHeapBytes] that a compaction can free.
+    public long historyHeapBytes() {
+        return historySize.indexBytes();
+    }
+
     /// For snapshots.
     public List<HistorySize.Bucket> historySizes() {
         return historySize.buckets();
