@@ -77,6 +77,7 @@ class RestoredClusterTest {
         member.restore(
                 new RestoredStore(new KvStore().content(), options, Progress.IGNORED), voters);
         member.start();
+        members.runUntil(member::isUp);
         return member;
     }
 

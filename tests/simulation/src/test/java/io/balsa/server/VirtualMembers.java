@@ -135,9 +135,10 @@ public final class VirtualMembers implements AfterEachCallback {
     public SimulatedServer start(Map<String, String> settings) {
         var member = add(settings);
         member.start();
-        if (member.config().cluster().isJoining()
-                && member.config().cluster().discovery() == null) {
-            runUntil(member::isUp); // It asks for the id of its cluster.
+        var configured = member.config().cluster();
+        var foundsAlone = configured.bootstrap() && configured.peers().isEmpty();
+        if ((configured.isJoining() || foundsAlone) && configured.discovery() == null) {
+            runUntil(member::isUp); // It asks for its cluster, or waits for a call from it.
         }
         return member;
     }
@@ -213,7 +214,7 @@ public final class VirtualMembers implements AfterEachCallback {
 
     /// Waits until the member knows a leader.
     public void awaitLeader(SimulatedServer member) {
-        await(() -> member.state().leader() != null);
+        await(() -> member.isUp() && member.state().leader() != null);
     }
 
     /// Waits until one of these members is the leader, and returns it.

@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.random.RandomGenerator;
 
 /// The real directory, sockets and threads on which a [Supervisor] runs a member.
 public final class ProcessMachine implements Supervisor.Machine {
@@ -198,6 +199,18 @@ public final class ProcessMachine implements Supervisor.Machine {
     @Override
     public void discard() throws IOException {
         DataDirectory.discard(path, Subdirectories.ALL);
+    }
+
+    @Override
+    public List<String> backupTimelines() throws StartException, IOException {
+        try (var archive = StartupSequence.openBackupDestination(configured)) {
+            return archive == null ? List.of() : archive.timelineNames();
+        }
+    }
+
+    @Override
+    public RandomGenerator random() {
+        return runtime.random();
     }
 
     // ---- The peer port ----

@@ -185,9 +185,15 @@ public final class StartupSequence {
     }
 
     private @Nullable Archive backupDestination() throws StartException {
+        var archive = openBackupDestination(config);
+        return archive == null ? null : parts.add(archive);
+    }
+
+    /// Null if there is no continuous backup.
+    static @Nullable Archive openBackupDestination(ServerConfig config) throws StartException {
         var backups = config.backups();
         try {
-            return backups == null ? null : parts.add(BackupStores.open(backups.location()));
+            return backups == null ? null : BackupStores.open(backups.location());
         } catch (IOException unusable) {
             throw new StartException("cannot use backup.url: " + unusable.getMessage(), unusable);
         }

@@ -32,6 +32,7 @@ public final class SimulatedObjectStore implements ObjectStore {
     private final NavigableMap<String, Bytes> objects = new TreeMap<>();
     private BiConsumer<String, Bytes> onPut = (_, _) -> {};
     private Predicate<String> isLocked = _ -> false;
+    private Predicate<String> isArchived = _ -> false;
     private Conditions conditions = Conditions.GOOD;
     private boolean isFull;
 
@@ -60,6 +61,19 @@ public final class SimulatedObjectStore implements ObjectStore {
     /// Members may not delete these objects, from now on.
     public void lock(Predicate<String> names) {
         isLocked = names;
+    }
+
+    /// Members can list these objects, but not read them, as in an archival storage class.
+    public void makeUnreadable(Predicate<String> names) {
+        isArchived = names;
+    }
+
+    /// What a member finds before it founds a cluster. It takes no time.
+    List<String> timelineNames() throws IOException {
+        if (conditions.failures == 1) {
+            throw new IOException("the object store does not respond");
+        }
+        return archive("").timelineNames();
     }
 
     /// Calls `listener` before each object is stored.
@@ -137,6 +151,9 @@ public final class SimulatedObjectStore implements ObjectStore {
         @Override
         public byte[] get(String name) throws IOException {
             call(() -> {});
+            if (isArchived.test(name)) {
+                throw new IOException("the operation is not valid for the object's storage class");
+            }
             return SimulatedObjectStore.this.get(name);
         }
 
@@ -150,7 +167,9 @@ public final class SimulatedObjectStore implements ObjectStore {
         @Override
         public void delete(List<String> names) throws IOException {
             var unlocked = names.stream().takeWhile(isLocked.negate()).toList();
-            call(() -> SimulatedObjectStore.this.delete(unlocked));
+            for (var name : unlocked) {
+                call(() -> SimulatedObjectStore.this.delete(List.of(name)));
+            }
             if (unlocked.size() < names.size()) {
                 throw new AccessDeniedException(names.get(unlocked.size()));
             }

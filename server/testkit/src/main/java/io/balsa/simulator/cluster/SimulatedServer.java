@@ -76,6 +76,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 
 /// One member through all its restarts: the real services and APIs on a simulated machine.
 public final class SimulatedServer implements FaultTarget {
@@ -302,6 +303,16 @@ public final class SimulatedServer implements FaultTarget {
         }
 
         @Override
+        public List<String> backupTimelines() throws IOException {
+            return configured.backups() == null ? List.of() : cluster.objectStore().timelineNames();
+        }
+
+        @Override
+        public RandomGenerator random() {
+            return process.random();
+        }
+
+        @Override
         public PeerNetwork network() {
             return network;
         }
@@ -327,6 +338,10 @@ public final class SimulatedServer implements FaultTarget {
 
         @Override
         public CompletableFuture<?> stop() {
+            if (incarnation == null) {
+                isListening = false;
+                return CompletableFuture.completedFuture(true);
+            }
             var stopped = new CompletableFuture<Boolean>();
             restart = stopped;
             shutDown(true);
@@ -383,10 +398,17 @@ public final class SimulatedServer implements FaultTarget {
             @Nullable Identity predecessor)
             throws IOException {
         var old = predecessor == null ? 0 : predecessor.cluster();
-        var id = voters.containsKey(id()) ? id() : voters.firstKey();
+        var address = configured.node().advertised().toString();
+        var id =
+                voters.keySet().stream()
+                        .filter(voter -> address.equals(voters.get(voter)))
+                        .findFirst()
+                        .orElse(voters.firstKey());
+        // As with `balsa restore`, members that are restored alone get different cluster ids.
+        var own = voters.size() == 1 && old != 0 ? voters.hashCode() & 0xFFFF_0000L : 0;
         var member =
                 new RestoredStore.InitialMember(
-                        ClusterId.of(configured) ^ (old & 0xFFFF), id, voters, old);
+                        old == 0 ? ClusterId.of(configured) : old ^ 1 ^ own, id, voters, old);
         identity = new Identity(member.cluster(), id);
         try (var stores = openStores()) {
             var store = new KvStore(storeDisk(), StoreOptions.DEFAULT);
@@ -505,7 +527,7 @@ public final class SimulatedServer implements FaultTarget {
     }
 
     /// Serves a request on its peer port, unless nothing listens there.
-    void serve(JoinRequest request, Consumer<JoinResponse> respond) {
+    public void serve(JoinRequest request, Consumer<JoinResponse> respond) {
         var current = life;
         if (current != null && current.isListening) {
             current.process.execute(() -> {

@@ -10,12 +10,25 @@ import io.balsa.wire.v1.JoinResponse;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Set;
 
 /// What the data directory holds.
 sealed interface Holdings {
     /// It has no owner.
-    record Empty() implements Holdings {}
+    ///
+    /// @param backups null unless the destination of the backup has just been read
+    record Empty(@Nullable Backups backups) implements Holdings {
+        Empty() {
+            this(null);
+        }
+    }
+
+    /// What `backup.url` holds.
+    ///
+    /// @param timelines those of clusters with the configured name
+    /// @param failure why it cannot be read; empty if it can
+    record Backups(List<String> timelines, String failure) {}
 
     /// The data of a member that is not running.
     ///
@@ -25,6 +38,7 @@ sealed interface Holdings {
     /// @param damage null if the log and the snapshot are intact
     /// @param superseded why the member must not serve again; empty if it may
     /// @param wasForced whether its last start had `cluster.force_new`
+    /// @param isJustRestored whether it was restored, and has not been allowed to start yet
     record Stopped(
             Identity identity,
             Membership membership,
@@ -32,8 +46,21 @@ sealed interface Holdings {
             boolean isBlank,
             @Nullable Damage damage,
             String superseded,
-            boolean wasForced)
+            boolean wasForced,
+            boolean isJustRestored)
             implements Holdings {
+        Stopped confirmed() {
+            return new Stopped(
+                    identity,
+                    membership,
+                    description,
+                    isBlank,
+                    damage,
+                    superseded,
+                    wasForced,
+                    false);
+        }
+
         boolean isSoleVoter() {
             return membership.voters().equals(Set.of(identity.member()));
         }

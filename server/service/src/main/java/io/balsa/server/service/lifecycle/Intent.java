@@ -4,6 +4,7 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.Identity;
 import io.balsa.server.service.autopilot.Autopilot.AutopilotSettings;
 import io.balsa.server.service.membership.Address;
+import io.balsa.wire.v1.JoinResponse;
 
 import org.jspecify.annotations.Nullable;
 
@@ -109,6 +110,17 @@ public record Intent(
                     case Unusable _ -> List.<Address>of();
                 };
         return all.stream().filter(each -> !each.equals(address)).toList();
+    }
+
+    /// Whether another member lists this one: its address, and its name or else its id. An address
+    /// alone may have been handed on to another machine.
+    boolean isListedBy(JoinResponse other) {
+        return other.getMembersList().stream()
+                .filter(member -> member.getPeerAddress().equals(address.toString()))
+                .anyMatch(member ->
+                        name.isEmpty()
+                                ? id != null && id.value() == member.getId()
+                                : name.equals(member.getName()));
     }
 
     /// A random id with the name of `forced`.

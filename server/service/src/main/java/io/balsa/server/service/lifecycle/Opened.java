@@ -146,7 +146,10 @@ final class Opened {
     private Stopped stopped(
             Identity identity, Membership membership, boolean isBlank, @Nullable Damage damage)
             throws IOException {
-        var description = files.history(identity).addAllPredecessors(files.predecessors());
+        var description =
+                files.history(identity)
+                        .addAllPredecessors(files.predecessors())
+                        .setOrigin(files.origin());
         membership
                 .addresses()
                 .forEach((id, at) ->
@@ -158,7 +161,8 @@ final class Opened {
                 isBlank,
                 damage,
                 files.superseded(),
-                files.wasForced());
+                files.wasForced(),
+                files.isJustRestored());
     }
 
     /// Quarantines what is corrupt. If entries are lost, the ballot records that before the
@@ -226,6 +230,7 @@ final class Opened {
         files.forgetCommitted();
         files.setMilestones(List.of());
         files.setSuperseded("");
+        files.confirmRestore();
         files.setForced(true);
         LOG.warn(
                 "forced a new cluster {} with only this member, and its log up to entry {}. Writes"

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /// What a member remembers outside its log, so that it can tell when the log is not what it was.
@@ -24,6 +25,8 @@ import java.util.zip.CRC32C;
 ///     committed        the latest entry that it had stored and knew to be committed
 ///     milestones       committed entries at which recent terms began and ended
 ///     predecessor-ID   its cluster was forced or restored from the one with this id
+///     restored-DIGEST  it was restored from data with this digest, and has not started since
+///     origin-DIGEST    the same, once it has started
 ///     peer-urls        a line for each other member: a checksum, its address and its URLs
 ///     FORCED           its last start had `cluster.force_new`
 ///     superseded.txt   why it must not serve again
@@ -38,6 +41,8 @@ public final class RecoveryFiles {
     private static final String MILESTONES = "milestones";
     private static final String COMMITTED = "committed";
     private static final String PREDECESSOR = "predecessor-";
+    private static final String RESTORED = "restored-";
+    private static final String ORIGIN = "origin-";
     private static final String PEER_URLS = "peer-urls";
     private static final String FORCED = "FORCED";
     private static final String SUPERSEDED = "superseded.txt";
@@ -276,10 +281,39 @@ public final class RecoveryFiles {
     }
 
     List<Long> predecessors() throws IOException {
+        return numbersAfter(PREDECESSOR);
+    }
+
+    private List<Long> numbersAfter(String prefix) throws IOException {
         return disk.list().stream()
-                .filter(name -> name.matches(PREDECESSOR + "\\p{XDigit}{1,16}"))
-                .map(name -> Long.parseUnsignedLong(name.substring(PREDECESSOR.length()), 16))
+                .filter(name -> name.matches(prefix + "\\p{XDigit}{1,16}"))
+                .map(name -> Long.parseUnsignedLong(name.substring(prefix.length()), 16))
                 .toList();
+    }
+
+    /// Records that the member was restored, and must ask its peers before it starts.
+    ///
+    /// @param origin a digest of its data; not 0
+    public void setRestored(long origin) throws IOException {
+        disk.grow(RESTORED + Long.toHexString(origin)).close();
+    }
+
+    boolean isJustRestored() throws IOException {
+        return !numbersAfter(RESTORED).isEmpty();
+    }
+
+    /// Records that a restored member may start.
+    void confirmRestore() throws IOException {
+        for (var origin : numbersAfter(RESTORED)) {
+            disk.rename(RESTORED + Long.toHexString(origin), ORIGIN + Long.toHexString(origin));
+        }
+    }
+
+    /// The digest of the data that the member was restored with; 0 if it was not.
+    long origin() throws IOException {
+        return Stream.concat(numbersAfter(RESTORED).stream(), numbersAfter(ORIGIN).stream())
+                .findFirst()
+                .orElse(0L);
     }
 
     boolean wasForced() throws IOException {

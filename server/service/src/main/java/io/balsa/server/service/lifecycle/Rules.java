@@ -1,5 +1,6 @@
 package io.balsa.server.service.lifecycle;
 
+import static io.balsa.server.service.lifecycle.Newcomers.describe;
 import static io.balsa.server.service.request.NotAMember.hasNoData;
 
 import static java.util.Objects.requireNonNull;
@@ -25,7 +26,6 @@ import io.balsa.server.service.lifecycle.Intent.Joining;
 import io.balsa.server.service.lifecycle.Intent.Unusable;
 import io.balsa.server.service.lifecycle.Rules.Decision.Ask;
 import io.balsa.server.service.lifecycle.Rules.Decision.Discard;
-import io.balsa.server.service.lifecycle.Rules.Decision.Force;
 import io.balsa.server.service.lifecycle.Rules.Decision.Refuse;
 import io.balsa.server.service.lifecycle.Rules.Decision.Repair;
 import io.balsa.server.service.lifecycle.Rules.Decision.Restore;
@@ -38,14 +38,11 @@ import io.balsa.server.service.request.NotAMember;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinRequest.Action;
 import io.balsa.wire.v1.JoinResponse;
-import io.balsa.wire.v1.JoinResponse.Newcomer;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -70,8 +67,10 @@ import java.util.stream.Stream;
 /// without all its initial members. So at most one of two clusters with a common member forms, and
 /// the members of the other discard their data.
 ///
-/// A member that founds a cluster alone has no one to ask. If it has lost its disk, its new cluster
-/// has a new id, and yields as soon as the leader of the old one reaches it.
+/// A member that founds a cluster alone has no one to ask, and waits to be called
+/// ([FoundingRules]). If it has lost its disk and no call arrives, its new cluster has a new id,
+/// and yields as soon as the leader of the old one reaches it. Forced and restored members follow
+/// the [SuccessorRules].
 ///
 /// ## When data is given up
 ///
@@ -80,6 +79,7 @@ import java.util.stream.Stream;
 /// - **A log is replaced** by one that is complete, durable, and ends no earlier.
 /// - **A removed member's data is deleted** once its cluster has added it again. That took a
 ///   quorum, which has everything that it has.
+/// - **Restored data is deleted** if a cluster that was restored from the same data serves.
 /// - **A log without entries is deleted** if its cluster will never form.
 record Rules(Intent intent, Survey survey) {
     /// Long enough for an election, and for tools that start a member just before they add it.
@@ -90,15 +90,9 @@ record Rules(Intent intent, Survey survey) {
     private static final long NO_RESPONSE_NANOS = SECONDS.toNanos(60);
 
     /// A leader calls a silent member within this time.
-    private static final long LEADER_CALL_NANOS = SECONDS.toNanos(2);
+    static final long LEADER_CALL_NANOS = SECONDS.toNanos(2);
 
     private static final JoinRequest DESCRIBE = JoinRequest.getDefaultInstance();
-
-    private static final Comparator<Newcomer> BOOTSTRAP_ORDER =
-            Comparator.comparingInt(Newcomer::getPriority)
-                    .reversed()
-                    .thenComparing(Newcomer::getName)
-                    .thenComparing(Newcomer::getPeerAddress);
 
     private static final String CANNOT_JOIN = "cannot join the cluster: ";
 
@@ -126,7 +120,7 @@ record Rules(Intent intent, Survey survey) {
 
     static Decision decide(Intent intent, Holdings disk, Survey survey) {
         return switch (disk) {
-            case Empty _ -> new Rules(intent, survey).ofEmpty();
+            case Empty empty -> new Rules(intent, survey).ofEmpty(empty);
             case Stopped stopped -> new Rules(intent, survey).ofStopped(stopped);
             case Running running ->
                     new Rules(intent, survey.without(running.identity())).ofRunning(running);
@@ -138,7 +132,7 @@ record Rules(Intent intent, Survey survey) {
     }
 
     /// The configured addresses, and those of the other members.
-    private Set<Address> others(Identity self, Membership membership) {
+    static Set<Address> others(Intent intent, Identity self, Membership membership) {
         var others = new LinkedHashSet<>(intent.contacts());
         membership
                 .addresses()
@@ -153,29 +147,51 @@ record Rules(Intent intent, Survey survey) {
 
     // ---- An empty directory ----
 
-    private Decision ofEmpty() {
+    private Decision ofEmpty(Empty disk) {
         if (!survey.rejection().isEmpty()) {
             return new Refuse(CANNOT_JOIN + survey.rejection());
         }
         return switch (intent.way()) {
             case Unusable(var reason) -> new Refuse(reason);
-            case Initial initial -> asInitial(initial);
+            case Initial initial -> asInitial(initial, disk);
             case Joining joining -> asJoining(joining);
             case Added added -> asAdded(added);
-            case Discovery discovery when discovery.joinsAnyName() -> discover(discovery);
+            case Discovery discovery when discovery.joinsAnyName() -> discover(discovery, disk);
             case Discovery discovery ->
-                    new Rules(intent, survey.withNameOf(intent)).discover(discovery);
+                    new Rules(intent, survey.withNameOf(intent)).discover(discovery, disk);
         };
     }
 
     /// A member with a configured id may return empty: Raft does not count it before it has caught
     /// up. One without is told that it has lost its data, as in etcd.
-    private Decision asInitial(Initial way) {
+    private Decision asInitial(Initial way, Empty disk) {
         var cluster = way.foundsAlone() ? intent.newCluster() : intent.cluster();
         var self = new Identity(cluster, way.self());
-        if (intent.id() == null && way.members().size() > 1 && !hasAsked()) {
+        var founding = new FoundingRules(intent, survey, disk);
+        if (way.foundsAlone()) {
+            var objection = founding.alone();
+            objection = objection != null ? objection : founding.besideBackup();
+            return objection != null ? objection : new Start(self, way.members(), "");
+        }
+        var objection = way.bootstraps() ? founding.besideBackup() : null;
+        if (objection instanceof Decision.ReadBackups) {
+            return objection;
+        } else if ((intent.id() == null || objection != null)
+                && way.members().size() > 1
+                && !hasAsked()) {
             return new Ask(intent.contacts(), DESCRIBE);
         }
+        var refusal = intent.id() == null ? refusalOfInitial(way, cluster) : null;
+        if (refusal != null) {
+            return refusal;
+        } else if (objection != null
+                && survey.from(cluster).noneMatch(each -> each.getCommitted().getIndex() > 1)) {
+            return objection;
+        }
+        return way.bootstraps() ? new Start(self, way.members(), "") : new Start(self, "");
+    }
+
+    private @Nullable Refuse refusalOfInitial(Initial way, long cluster) {
         for (var response : survey.responses()) {
             var members = response.getMembersList();
             if (members.stream().allMatch(member -> member.getName().isEmpty())) {
@@ -197,7 +213,7 @@ record Rules(Intent intent, Survey survey) {
                 return hasLostItsData(own.get());
             }
         }
-        return way.bootstraps() ? new Start(self, way.members(), "") : new Start(self, "");
+        return null;
     }
 
     private static Refuse hasLostItsData(JoinResponse.Member member) {
@@ -265,16 +281,10 @@ record Rules(Intent intent, Survey survey) {
         return survey.waitedNanos() < nanosMax ? waitToJoin(why) : new Refuse(CANNOT_JOIN + why);
     }
 
-    private Decision discover(Discovery way) {
+    private Decision discover(Discovery way, Empty disk) {
         if (!hasAsked()) {
             var addresses = new LinkedHashSet<>(intent.contacts());
-            survey.earlier().stream()
-                    .filter(response -> !response.getIsForming())
-                    .flatMap(Survey::addresses)
-                    .map(Address::parse)
-                    .filter(intent.address()::canReach)
-                    .forEach(addresses::add);
-            addresses.remove(intent.address());
+            survey.knownAddresses(intent.address()).forEach(addresses::add);
             return new Ask(addresses, DESCRIBE);
         }
         if (survey.action() == Action.ADD) {
@@ -293,7 +303,7 @@ record Rules(Intent intent, Survey survey) {
             return waitToJoin("there is no cluster yet; to found one, set --expect");
         }
         return survey.responses().stream().allMatch(JoinResponse::hasNewcomer)
-                ? found(way)
+                ? found(way, disk)
                 : waitToJoin("a member of a cluster responds, but does not know the others yet");
     }
 
@@ -336,35 +346,31 @@ record Rules(Intent intent, Survey survey) {
                         .build());
     }
 
-    /// How a process without data presents itself to those that may found a cluster with it.
-    static Newcomer newcomer(Intent intent, Discovery way) {
-        return Newcomer.newBuilder()
-                .setName(intent.name())
-                .setPriority(way.priority())
-                .setPeerAddress(intent.address().toString())
-                .setExpectedVoters(way.expectedVoters())
-                .build();
-    }
-
-    /// Every address responds, and none has data. The first process picks the initial members.
-    private Decision found(Discovery way) {
-        var self = newcomer(intent, way);
-        var all =
-                Stream.concat(
-                                Stream.of(self),
-                                survey.responses().stream().map(JoinResponse::getNewcomer))
-                        .sorted(BOOTSTRAP_ORDER)
-                        .toList();
-        var expected = all.stream().mapToInt(Newcomer::getExpectedVoters).max().orElse(0);
-        var candidates = distinct(all);
-        if (candidates.size() < expected) {
+    /// Every address responds, and none is a member. The first process picks the initial members.
+    private Decision found(Discovery way, Empty disk) {
+        var self = Newcomers.self(intent, way, 0);
+        var newcomers = Newcomers.of(self, survey);
+        var expected = newcomers.expectedVoters();
+        var candidates = newcomers.distinct();
+        var joiners = candidates.stream().filter(each -> each.getExpectedVoters() == 0).toList();
+        if (!newcomers.restored().isEmpty()) {
+            return waitToJoin(describe(newcomers.restored()) + " will serve restored data");
+        } else if (!joiners.isEmpty()) {
+            return waitToJoin(describe(joiners) + " only joins: set the same --expect on all");
+        } else if (candidates.size() < expected) {
             return waitToJoin(
                     "found %d of %d members, each with a name of its own: %s. %s"
                             .formatted(
                                     candidates.size(),
                                     expected,
-                                    describe(all),
+                                    describe(newcomers.all()),
                                     ALL_INITIAL_MEMBERS));
+        }
+        var founding = new FoundingRules(intent, survey, disk);
+        var objection = expected == 1 ? founding.alone() : null;
+        objection = objection != null || way.restores() ? objection : founding.besideBackup();
+        if (objection != null) {
+            return objection;
         } else if (!candidates.getFirst().equals(self)) {
             return waitToJoin(describe(candidates.subList(0, 1)) + " founds the cluster");
         }
@@ -379,43 +385,26 @@ record Rules(Intent intent, Survey survey) {
         return way.restores() ? new Restore(identity) : new Start(identity, members, reason);
     }
 
-    /// The first process with each address and each name.
-    private static List<Newcomer> distinct(List<Newcomer> all) {
-        var addresses = new HashSet<String>();
-        var names = new HashSet<String>();
-        var distinct = new ArrayList<Newcomer>();
-        for (var each : all) {
-            if (addresses.add(each.getPeerAddress())
-                    && (each.getName().isEmpty() || names.add(each.getName()))) {
-                distinct.add(each);
-            }
-        }
-        return distinct;
-    }
-
-    private static String describe(List<Newcomer> processes) {
-        return processes.stream()
-                .map(each -> each.getName() + " at " + each.getPeerAddress())
-                .distinct()
-                .collect(joining(", "));
-    }
-
     // ---- The data of a stopped member ----
 
     private Decision ofStopped(Stopped disk) {
         var self = disk.identity();
         var damage = disk.damage();
         var isForced = intent.forcesNew() && !disk.wasForced() && !disk.isBlank();
+        var successor =
+                new SuccessorRules(intent, survey, disk, others(intent, self, disk.membership()));
         if (damage != null && damage.kind() == Kind.REPLAYABLE && intent.repairs()) {
             return new Repair();
         } else if (isForced) {
             return damage == null || damage.kind() == Kind.SHORT
-                    ? new Force()
+                    ? successor.ofForced()
                     : new Refuse(damage.what() + " It cannot be forced. " + SALVAGE);
         } else if (!disk.superseded().isEmpty()) {
             // The others may not have heard of its history before it stopped.
             var greeting = hasAsked() ? null : greeting(intent, disk);
             return greeting != null ? greeting : new Refuse(disk.superseded());
+        } else if (disk.isJustRestored() && damage == null) {
+            return successor.ofRestored();
         }
         var stored = disk.membership().addresses().get(self.member());
         var hasMoved =
@@ -424,7 +413,9 @@ record Rules(Intent intent, Survey survey) {
                         && !stored.equals(intent.address().toString());
         if ((hasMoved || damage != null) && !hasAsked()) {
             var addresses =
-                    damage == null ? new HashSet<Address>() : others(self, disk.membership());
+                    damage == null
+                            ? new HashSet<Address>()
+                            : others(intent, self, disk.membership());
             if (hasMoved && survey.waitedNanos() == 0) { // Later, it could reach itself there.
                 addresses.add(Address.parse(requireNonNull(stored)));
             }
@@ -473,7 +464,7 @@ record Rules(Intent intent, Survey survey) {
     /// The first request of a member that starts with a history; null if it has none, or no peers.
     /// One that is superseded has one, even if a leader has overwritten its committed entry.
     static @Nullable Ask greeting(Intent intent, Stopped disk) {
-        var addresses = new Rules(intent, Survey.NONE).others(disk.identity(), disk.membership());
+        var addresses = others(intent, disk.identity(), disk.membership());
         var hasHistory =
                 disk.description().getCommitted().getIndex() > 1 || !disk.superseded().isEmpty();
         return !hasHistory || addresses.isEmpty()
@@ -610,8 +601,8 @@ record Rules(Intent intent, Survey survey) {
                 : new Resume(committed, problem, isSeparate(member, survey.responses()));
     }
 
-    /// Whether a sole member has met a cluster that serves and will not yield to its own, as after
-    /// a restore on every machine. Only an operator can tell which of them to keep.
+    /// Whether a sole member has met an unrelated cluster that serves. Only an operator can tell
+    /// which of them to keep.
     private static boolean isSeparate(Running member, List<JoinResponse> others) {
         var own = member.description();
         return own.getMembersCount() == 1
@@ -680,7 +671,7 @@ record Rules(Intent intent, Survey survey) {
         if (hasNoData(state) && !hasLeader(state) && intent.way() instanceof Discovery) {
             return new LinkedHashSet<>(intent.contacts()); // These say who still belongs.
         } else if (!member.hasAsked() || !hasLeader(state)) {
-            return others(member.identity(), state.membership());
+            return others(intent, member.identity(), state.membership());
         } else if (isSeparate(member, survey.responses()) || isSeparate(member, survey.earlier())) {
             return new LinkedHashSet<>(intent.contacts());
         }
@@ -710,7 +701,7 @@ record Rules(Intent intent, Survey survey) {
                                 && other.getMembersList().stream().anyMatch(isListedIn(own));
         var isSucceeded =
                 other.getLeaderId() != 0 && other.getPredecessorsList().contains(self.cluster());
-        if (!isSuperseded && !isSucceeded) {
+        if (!isSuperseded && !isSucceeded && !losesToSibling(own, other)) {
             return "";
         }
         return ("this member is superseded: cluster %x, with members at %s, %s. It has stopped"
@@ -724,7 +715,18 @@ record Rules(Intent intent, Survey survey) {
                         Survey.addresses(other).toList(),
                         isSucceeded
                                 ? "was forced or restored from this member's cluster"
-                                : "knows this member, whose data has another history");
+                                : losesToSibling(own, other)
+                                        ? "was forced or restored from the same cluster"
+                                        : "knows this member, whose data has another history");
+    }
+
+    /// Members that are forced at the same time, or without a network, miss each other. Of their
+    /// clusters, one that has grown goes on, or else the one with the lowest id.
+    private static boolean losesToSibling(JoinResponse own, JoinResponse other) {
+        return own.getMembersCount() == 1
+                && other.getLeaderId() != 0
+                && SuccessorRules.areSiblings(own, other)
+                && (other.getMembersCount() > 1 || other.getCluster() < own.getCluster());
     }
 
     /// The member is then an older copy, which would elect itself.
@@ -855,6 +857,15 @@ record Rules(Intent intent, Survey survey) {
 
         /// Make the member the only one of a new cluster.
         record Force() implements Decision {}
+
+        /// Let a member that was just restored start from now on.
+        record ConfirmRestore() implements Decision {}
+
+        /// Delete the data that was just restored, and begin again.
+        record DiscardCopy(String reason) implements Decision {}
+
+        /// Read the destination of the backup, and decide again.
+        record ReadBackups() implements Decision {}
 
         /// Quarantine what is damaged.
         record Repair() implements Decision {}

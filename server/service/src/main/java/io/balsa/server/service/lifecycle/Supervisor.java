@@ -16,6 +16,7 @@ import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.PrintableText;
+import io.balsa.server.service.backup.archive.Archive;
 import io.balsa.server.service.join.JoinRequests;
 import io.balsa.server.service.lifecycle.Holdings.Empty;
 import io.balsa.server.service.lifecycle.Holdings.Running;
@@ -65,6 +66,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 
 /// Runs a member's life: asks the [Rules] for the next step, takes it on a [Machine], and asks
 /// again, also while the member runs. The command line, an embedded member and the simulator all
@@ -94,6 +96,9 @@ public final class Supervisor {
     private static final int DESCRIPTIONS_MAX = 64;
 
     private static final int LOG_READS_MAX = 4;
+
+    /// Each request to a bucket costs money.
+    private static final int WAITS_PER_BACKUP_READ = 8;
 
     private final Machine machine;
     private final Scheduler clock;
@@ -127,6 +132,14 @@ public final class Supervisor {
 
         /// Deletes the member's data, and then the directory is empty.
         void discard() throws IOException;
+
+        /// The names of the timelines at `backup.url`; none if it is not set.
+        ///
+        /// @throws IOException if it cannot be read now
+        List<String> backupTimelines() throws Exception;
+
+        /// Cryptographically secure, unless it is simulated.
+        RandomGenerator random();
 
         PeerNetwork network() throws Exception;
 
@@ -278,6 +291,8 @@ public final class Supervisor {
 
         private volatile Holdings holdings = new Empty();
         private final Semaphore logReads = new Semaphore(LOG_READS_MAX);
+        private final Semaphore ticketChecks = new Semaphore(LOG_READS_MAX);
+        private final Tickets tickets = new Tickets(machine.random());
         private final Set<Long> reported = new HashSet<>();
         private volatile @Nullable Opened opened;
         private volatile @Nullable Started member;
@@ -351,7 +366,16 @@ public final class Supervisor {
             }
             if (member != null && holdings instanceof Stopped disk) {
                 survey.peersOf(disk.identity()).forEach(this::remember);
+            } else if (member == null) {
+                called.stream().filter(this::isFormerCluster).forEach(this::remember);
             }
+        }
+
+        /// Whether a caller shows where this machine has belonged before it lost its data.
+        private boolean isFormerCluster(JoinResponse caller) {
+            return holdings instanceof Stopped disk
+                    ? disk.isJustRestored()
+                    : intent.isListedBy(caller);
         }
 
         private void remember(JoinResponse response) {
@@ -374,6 +398,23 @@ public final class Supervisor {
                     var cluster = requireNonNull(opened).force(intent, stopped(), machine);
                     holdings = requireNonNull(opened).read(cluster);
                     decide(Survey.NONE);
+                }
+                case Decision.ConfirmRestore _ -> {
+                    requireNonNull(opened).files().confirmRestore();
+                    holdings = stopped().confirmed();
+                    decide(Survey.NONE);
+                }
+                case Decision.DiscardCopy(var reason) -> {
+                    LOG.info("discarding the restored data, and joining instead: {}", reason);
+                    closeStores();
+                    stopThen(() -> {
+                        machine.discard();
+                        start();
+                    });
+                }
+                case Decision.ReadBackups _ -> {
+                    holdings = new Empty(readBackups());
+                    take(survey);
                 }
                 case Repair _ -> {
                     requireNonNull(opened).repair(requireNonNull(stopped().damage()));
@@ -403,6 +444,18 @@ public final class Supervisor {
             }
         }
 
+        private Holdings.Backups readBackups() throws Exception {
+            try {
+                var timelines =
+                        machine.backupTimelines().stream()
+                                .filter(name -> name.matches(Archive.NAME))
+                                .filter(name -> intent.hasNameOf(Archive.clusterOf(name)));
+                return new Holdings.Backups(timelines.toList(), "");
+            } catch (IOException failure) {
+                return new Holdings.Backups(List.of(), String.valueOf(failure.getMessage()));
+            }
+        }
+
         private void assemble(LogPlan plan) throws Exception {
             if (!isRestoring) {
                 isRestoring = true;
@@ -428,7 +481,9 @@ public final class Supervisor {
                 if (ask != null) {
                     listen();
                     survey(
-                            ask,
+                            new Ask(
+                                    ask.addresses(),
+                                    ask.request().toBuilder().setTicket(tickets.own()).build()),
                             survey ->
                                     step(this, () -> continueRepair(() -> repair.accept(survey))));
                     return;
@@ -479,13 +534,22 @@ public final class Supervisor {
             problem = PrintableText.of(reason);
             firstWaitNanos = waits == 0 ? clock.nanoTime() : firstWaitNanos;
             if (waits++ % ATTEMPTS_PER_LOG_LINE == 0) {
-                log(holdings instanceof Empty ? LOG::info : LOG::warn);
+                log(isWaitUsual() ? LOG::info : LOG::warn);
+            }
+            if (holdings instanceof Empty && waits % WAITS_PER_BACKUP_READ == 0) {
+                holdings = new Empty();
             }
             listen();
             if (waits == ATTEMPTS_PER_LOG_LINE) {
                 machine.explainWaiting();
             }
             decideAfter(Math.min((1 + waits / 20) * RETRY_NANOS_MIN, RETRY_NANOS_MAX));
+        }
+
+        private boolean isWaitUsual() {
+            return holdings instanceof Empty
+                    || (stopped().isJustRestored()
+                            && clock.nanoTime() - firstWaitNanos < Rules.LEADER_CALL_NANOS);
         }
 
         private void log(Consumer<String> level) {
@@ -536,6 +600,7 @@ public final class Supervisor {
                             stores.snapshots(),
                             files,
                             predecessors,
+                            stopped().description().getOrigin(),
                             files.committed().index());
             member = started;
             problem = "";
@@ -706,6 +771,52 @@ public final class Supervisor {
             return response;
         }
 
+        /// Serves a read of the log or the snapshot, if the caller is a damaged member.
+        private @Nullable CompletableFuture<JoinResponse> lend(
+                JoinRequest request, LogRepair repair) {
+            Callable<JoinResponse> read =
+                    () -> repair.serve(request, member == null ? null : member.snapshots);
+            if (tickets.isAccepted(request.getTicket())) {
+                return readLog(read);
+            } else if (!ticketChecks.tryAcquire()) {
+                return null;
+            }
+            var isMember = new CompletableFuture<Boolean>();
+            clock.execute(() -> step(this, () -> findHolder(request, isMember::complete)));
+            return isMember.thenCompose(isFound -> {
+                ticketChecks.release();
+                var response = isFound ? readLog(read) : null;
+                return response != null
+                        ? response
+                        : completedFuture(error("it serves data only to a damaged member"));
+            });
+        }
+
+        private void findHolder(JoinRequest read, Consumer<Boolean> next) throws Exception {
+            var running = member;
+            var membership =
+                    running == null
+                            ? stopped().membership()
+                            : running.member.node().state().membership();
+            var addresses = Rules.others(intent, stopped().identity(), membership);
+            Predicate<JoinResponse> holds =
+                    other -> Tickets.isHeldBy(read.getTicket(), other, read.getCluster());
+            endIfFails(
+                    Survey.take(
+                            machine.network(),
+                            new Ask(addresses, JoinRequest.getDefaultInstance()),
+                            clock,
+                            SURVEY_NANOS_MAX,
+                            other -> !other.getError().isEmpty() && holds.test(other),
+                            survey -> {
+                                var isFound = survey.damaged().stream().anyMatch(holds);
+                                if (isFound) {
+                                    tickets.accept(read.getTicket());
+                                }
+                                next.accept(isFound);
+                            }));
+        }
+
         /// Null if it has nothing to say.
         @Nullable CompletableFuture<JoinResponse> serve(JoinRequest request, String caller) {
             var running = member;
@@ -718,10 +829,7 @@ public final class Supervisor {
                                 && (running == null
                                         ? disk.damage() != null
                                         : !hasLeader(running.member.node().state()));
-                return repair == null || !serves
-                        ? null
-                        : readLog(() ->
-                                repair.serve(request, member == null ? null : member.snapshots));
+                return repair == null || !serves ? null : lend(request, repair);
             } else if (request.getAction() != Action.DESCRIBE) {
                 return running == null ? null : running.joins.serve(request, caller);
             } else if (running != null) {
@@ -736,16 +844,19 @@ public final class Supervisor {
                                 .build());
             } else if (holdings instanceof Stopped disk && disk.damage() != null) {
                 var response =
-                        disk.description().toBuilder().mergeFrom(error("its data is damaged"));
+                        disk.description().toBuilder()
+                                .mergeFrom(error("its data is damaged"))
+                                .setTicketHash(tickets.ownHash());
                 var log = requireNonNull(disk.damage()).log();
                 return completedFuture((log == null ? response : response.setLog(log)).build());
             }
-            return holdings instanceof Empty
-                            && intent.way() instanceof Discovery way
-                            && way.expectedVoters() > 0
+            var now = holdings;
+            var origin = now instanceof Stopped disk ? disk.description().getOrigin() : 0;
+            var isNewcomer = now instanceof Empty || ((Stopped) now).isJustRestored();
+            return isNewcomer && intent.way() instanceof Discovery way
                     ? completedFuture(
                             JoinResponse.newBuilder()
-                                    .setNewcomer(Rules.newcomer(intent, way))
+                                    .setNewcomer(Newcomers.self(intent, way, origin))
                                     .build())
                     : null;
         }
@@ -759,6 +870,7 @@ public final class Supervisor {
             SnapshotStore snapshots,
             RecoveryFiles files,
             List<Long> predecessors,
+            long origin,
             long recalledIndex) {
         /// With less room than the others, it would fill its disk before they stop the puts. It
         /// could then not even store the compaction.
@@ -805,7 +917,8 @@ public final class Supervisor {
                                     committed.membership().retired().stream()
                                             .anyMatch(id -> id.value() == caller))
                             .setMembershipIndex(committed.index())
-                            .addAllPredecessors(predecessors);
+                            .addAllPredecessors(predecessors)
+                            .setOrigin(origin);
             if (state.logTrust() == LogTrust.PROVEN && state.membership().isVoter(state.member())) {
                 description
                         .setLast(Survey.entry(state.lastEntry()))

@@ -361,6 +361,26 @@ record Survey(
                 && response.getMembersList().stream().anyMatch(each -> each.getName().equals(name));
     }
 
+    /// The addresses that earlier responses have listed, as far as `self` can reach them.
+    Stream<Address> knownAddresses(Address self) {
+        return earlier.stream()
+                .filter(response -> !response.getIsForming())
+                .flatMap(Survey::addresses)
+                .map(Address::parse)
+                .filter(address -> self.canReach(address) && !address.equals(self));
+    }
+
+    /// Whether a cluster has a leader, or the voters that have responded could elect one. Only a
+    /// voter forgets a leader that has gone silent.
+    boolean canServe(long cluster) {
+        var voters = from(cluster).filter(JoinResponse::hasLast).toList();
+        var count = voters.stream().map(JoinResponse::getMemberId).distinct().count();
+        return from(cluster).anyMatch(Survey::leads)
+                || voters.stream()
+                        .anyMatch(each ->
+                                each.getLeaderId() != 0 || 2 * count > each.getMembersCount());
+    }
+
     /// The responses of the members of one cluster.
     Stream<JoinResponse> from(long cluster) {
         return responses.stream()

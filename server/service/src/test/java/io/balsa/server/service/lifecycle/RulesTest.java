@@ -73,7 +73,8 @@ class RulesTest {
         var description =
                 JoinResponse.newBuilder().addAllPredecessors(isRestored ? List.of(6L) : List.of());
         var disk =
-                new Holdings.Stopped(self, membership, description.build(), false, null, "", false);
+                new Holdings.Stopped(
+                        self, membership, description.build(), false, null, "", false, false);
         var noResponses =
                 new Survey(
                         Action.DESCRIBE,

@@ -18,6 +18,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -48,6 +49,7 @@ class SupervisorTest {
                         (_, method, _) ->
                                 switch (method.getName()) {
                                     case "intent" -> JOINS;
+                                    case "random" -> new SplittableRandom(1);
                                     case "network" -> network.get();
                                     default -> null;
                                 });

@@ -15,7 +15,9 @@ import io.balsa.simulator.property.recovery.Disaster.Harm;
 import io.balsa.simulator.property.recovery.HealsOrNamesTheCommand;
 import io.balsa.simulator.property.recovery.LastCopiesStay;
 import io.balsa.simulator.property.recovery.LostWritesAreReported;
+import io.balsa.simulator.property.recovery.MajorityOutlastsOneMember;
 import io.balsa.simulator.property.recovery.OneHistoryServes;
+import io.balsa.simulator.property.recovery.ToleranceCountsEveryLink;
 import io.balsa.simulator.workload.UnaryCall;
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
@@ -121,6 +123,9 @@ public final class RecoveryWorkload implements Workload {
     private final class Recovery implements Property {
         @Override
         public void check() {
+            if (cluster.members().size() >= 3 && context.oneIn(3)) {
+                makeASlip();
+            }
             for (var member : cluster.members()) {
                 olderCopies.put(member, member.copyData());
                 world.runFor(context.oneIn(2) ? 0 : context.drawNanos(200));
@@ -148,6 +153,19 @@ public final class RecoveryWorkload implements Workload {
                 world.count("property " + property.getClass().getSimpleName());
             }
         }
+    }
+
+    /// What an operator may do to a cluster that works.
+    private void makeASlip() {
+        var one = context.any(cluster.members());
+        var other = context.any(cluster.members());
+        var property =
+                one.equals(other) || context.oneIn(2)
+                        ? new MajorityOutlastsOneMember(cluster, one, context.oneIn(2))
+                        : new ToleranceCountsEveryLink(cluster, one, other);
+        property.check();
+        world.count("property " + property.getClass().getSimpleName());
+        new EveryoneIsServed(cluster).await(List::of);
     }
 
     /// An older copy then does not know the latest term, and may use it again.

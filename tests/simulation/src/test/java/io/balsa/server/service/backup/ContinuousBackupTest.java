@@ -460,28 +460,22 @@ class ContinuousBackupTest {
         assertRestores(new Latest(), last);
     }
 
-    /// It has the same cluster id, and repeats the terms and revisions.
+    /// It repeats the terms and revisions.
     @Test
-    void anEmptyClusterWithTheSameSettingsLeavesTheBackupAlone() {
+    void anEmptyClusterWithAnotherNameLeavesTheBackupAlone() {
         var server = members.alone(BACKUP);
         put(server, "k", "v");
         advanceSeconds(6);
         var original = new TreeMap<>(objects.objects());
-        var former = status(server).timeline();
-        var logger = (Logger) LoggerFactory.getLogger(TermBackup.class);
-        var lines = new ListAppender<ILoggingEvent>();
-        lines.start();
-        logger.addAppender(lines);
-        logger.setLevel(Level.WARN);
 
         server.crash();
         server.wipe();
+        server.configure(
+                VirtualMembers.settings(
+                        1, 1, Map.of("backup.url", "backups", "cluster.name", "new")));
         server.start();
         advanceSeconds(10);
-        logger.setLevel(null);
-        logger.detachAppender(lines);
 
-        assertThat(lines.list).singleElement().asString().contains(former, "restore");
         assertThat(objects.objects()).containsAllEntriesOf(original);
         assertThatThrownBy(() -> objects.archive("").reader())
                 .hasMessageContainingAll(
@@ -644,8 +638,7 @@ class ContinuousBackupTest {
     /// A reader would see only one of two checkpoints with the same number.
     @Test
     void repeatsAFailedCheckpointUnderANewNumber() {
-        objects.setConditions(Conditions.DOWN);
-        var server = members.alone(BACKUP);
+        var server = aloneInAnOutage(BACKUP);
         put(server, "k", "v");
         objects.setConditions(Conditions.GOOD);
         members.runUntil(() -> !namesIn("checkpoints").isEmpty());
@@ -766,8 +759,8 @@ class ContinuousBackupTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4})
     void aCheckpointThatAGapOvertakesDoesNotCount(int failingCall) throws IOException {
-        objects.setConditions(Conditions.DOWN);
-        var server = members.alone(Map.of("backup.url", "backups", "internal.cache_bytes", "1024"));
+        var server =
+                aloneInAnOutage(Map.of("backup.url", "backups", "internal.cache_bytes", "1024"));
         put(server, "early", "v");
         var slow = new Conditions(new Delay(Duration.ofSeconds(3).toNanos(), 0), 0);
         objects.setConditions(slow);
@@ -946,11 +939,61 @@ class ContinuousBackupTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"values", "checkpoints", "changes"})
+    void replacesObjectsThatStayUnreadableAndIsNotHealthyUntilThen(String kind) throws IOException {
+        var server = members.alone(BACKUP);
+        put(server, "a", "1");
+        members.advance(Duration.ofMinutes(61));
+        var revision = put(server, "b", "2");
+        advanceSeconds(10);
+        var archived = new HashSet<>(namesIn(kind));
+        assertThat(archived).isNotEmpty();
+        objects.makeUnreadable(archived::contains);
+        objects.listen((name, _) -> archived.remove(name));
+
+        var problems = new HashSet<Kind>();
+        for (var second = 0; second < 1_500; second += 5) {
+            advanceSeconds(5);
+            var verdict = server.running().member().health().verdict();
+            verdict.getProblemsList().forEach(problem -> problems.add(problem.getKind()));
+        }
+
+        assertThat(problems).containsAnyOf(Kind.BACKUP_OVERDUE, Kind.BACKUP_DAMAGED);
+        assertThat(status(server).checkOutage()).isZero();
+        objects.objects().keySet().removeAll(archived);
+        assertRestores(new Latest(), revision);
+    }
+
+    @Test
+    void uploadsWhileSlowDeletionsExpireObjects() {
+        var server = members.alone(Map.of("backup.url", "backups", "backup.retention_secs", "300"));
+        objects.setConditions(new Conditions(new Delay(200_000_000, 1), 0));
+        var peak = 0;
+
+        for (var second = 0; second < 1_000; second += 2) {
+            put(server, "k", "v" + second);
+            advanceSeconds(2);
+            peak = Math.max(peak, namesIn("changes").size());
+            assertThat(second < 20 ? Duration.ZERO : status(server).age())
+                    .isLessThan(Duration.ofSeconds(20));
+        }
+
+        assertThat(peak).as("objects have expired").isLessThan(160);
+    }
+
+    /// The destination fails once the cluster is founded, and before its first upload.
+    private SimulatedServer aloneInAnOutage(Map<String, String> more) {
+        var server = members.start(VirtualMembers.settings(1, 1, more));
+        objects.setConditions(Conditions.DOWN);
+        members.awaitLeader(server);
+        return server;
+    }
+
     /// They share the values of ten keys, in two objects.
     private SimulatedServer withThreeCheckpoints() {
         members.cluster().tune(tuning -> tuning.withBackupObjectBytes(1_000));
-        objects.setConditions(Conditions.DOWN);
-        var server = members.alone(Map.of("backup.url", "backups", "backup.interval_secs", "1"));
+        var server = aloneInAnOutage(Map.of("backup.url", "backups", "backup.interval_secs", "1"));
         for (var i = 0; i < 10; i++) {
             put(server, "cold" + i, "x".repeat(150));
         }

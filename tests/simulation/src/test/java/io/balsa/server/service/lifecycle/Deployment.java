@@ -20,6 +20,7 @@ import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
 import io.grpc.StatusRuntimeException;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,8 +68,16 @@ final class Deployment {
 
     private final VirtualMembers members;
     private final Way way;
+    private final Map<String, String> more;
 
     Deployment(VirtualMembers members, Way way, History history) throws Exception {
+        this(members, way, history, Map.of());
+    }
+
+    /// @param more further settings of every member
+    Deployment(VirtualMembers members, Way way, History history, Map<String, String> more)
+            throws Exception {
+        this.more = more;
         this.members = members;
         this.way = way;
         members.cluster().expectRefusals();
@@ -114,7 +123,7 @@ final class Deployment {
     }
 
     Map<String, String> settings(int id, int size, History history) {
-        var settings = VirtualMembers.settings(id, size, Map.of());
+        var settings = VirtualMembers.settings(id, size, more);
         settings.put("internal.file_bytes", "20000");
         settings.put("internal.cache_bytes", "0");
         settings.put("autopilot.stabilization_secs", "1");
@@ -182,16 +191,28 @@ final class Deployment {
     }
 
     private void restore() throws Exception {
-        var predecessor = first.identity();
-        var voters = new TreeMap<>(Map.of(first.id(), SimulatedCluster.peerAddress(1)));
         members.advance(Duration.ofSeconds(1));
         crash();
-        first.wipe();
-        first.disk().powerOn();
-        var options = RestoredStore.Options.DEFAULT;
-        var content = members.cluster().ledger().store().content();
-        first.restore(new RestoredStore(content, options, Progress.IGNORED), voters, predecessor);
+        restore(first, List.of(first), RestoredStore.Options.DEFAULT);
         first.start();
+    }
+
+    /// Replaces the data of `member` by the cluster's, as one of the `voters` of a new cluster.
+    void restore(
+            SimulatedServer member, List<SimulatedServer> voters, RestoredStore.Options options)
+            throws IOException {
+        var predecessor = member.identity();
+        var addresses = new TreeMap<MemberId, String>();
+        for (var voter : voters) {
+            var address = voter.config().node().advertised().toString();
+            addresses.put(voters.size() == 1 ? MemberId.of(1) : voter.id(), address);
+        }
+        member.crash();
+        member.wipe();
+        member.disk().powerOn();
+        var content = members.cluster().ledger().store().content();
+        member.restore(
+                new RestoredStore(content, options, Progress.IGNORED), addresses, predecessor);
     }
 
     private void put(int from, int to) {

@@ -16,6 +16,8 @@ import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
+import io.balsa.wire.v1.JoinRequest;
+import io.balsa.wire.v1.JoinResponse;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /// Follows the advice that a member gives when it cannot go on, and arrives at a cluster that
@@ -70,6 +73,7 @@ class RemediesTest {
         first.crash();
         first.wipe();
 
+        members.cluster().cutJoinRequests((_, _) -> !first.isUp() && first.refusal().isEmpty());
         first.start();
         members.advance(A_WHILE);
 
@@ -94,25 +98,24 @@ class RemediesTest {
         assertThat(deployment.others).allMatch(old -> old.refusal().contains("forced or restored"));
     }
 
-    /// A restore on every machine, as etcd needs it, has the same result.
     @ParameterizedTest
-    @EnumSource
-    void membersThatWereAllForcedReportSeparateClustersUntilOneRemains(Way way) throws Exception {
-        var deployment = new Deployment(members, way, History.THREE);
-        deployment.crash();
-
-        for (var member : deployment.all()) {
-            member.forceNewCluster();
-            members.advance(A_WHILE);
-        }
-
-        for (var member : deployment.all()) {
-            assertThat(http.get(member, "/cluster/health"))
-                    .contains("DEGRADED", "SEPARATE_CLUSTERS");
-        }
+    @ValueSource(strings = {"", "a guess"})
+    void aMemberWithoutALeaderServesNoDataToACallerThatIsNoMember(String ticket) throws Exception {
+        var deployment = new Deployment(members, Way.IDS, History.THREE);
         deployment.others.forEach(SimulatedServer::crash);
         members.advance(A_WHILE);
-        assertThat(http.get(deployment.first, "/cluster/health")).contains("HEALTHY");
+        var read =
+                JoinRequest.newBuilder()
+                        .setAction(JoinRequest.Action.READ)
+                        .setCluster(requireNonNull(deployment.first.identity()).cluster())
+                        .setSnapshotPosition(0)
+                        .setTicket(ByteString.copyFromUtf8(ticket));
+        var response = new CompletableFuture<JoinResponse>();
+
+        deployment.first.serve(read.build(), response::complete);
+
+        assertThat(members.await(response).getPayloadsList()).isEmpty();
+        assertThat(response.join().getError()).contains("only to a damaged member");
     }
 
     /// Its cluster has no leader that could add it again at once.

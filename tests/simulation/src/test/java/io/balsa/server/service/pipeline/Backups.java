@@ -41,6 +41,7 @@ final class Backups {
             member.restore(new RestoredStore(snapshot, options, (_, _) -> {}), voters);
         }
         member.start();
+        members.runUntil(member::isUp);
         return member;
     }
 }

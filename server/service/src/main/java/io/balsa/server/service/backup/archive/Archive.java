@@ -39,6 +39,11 @@ public record Archive(ObjectStore store, Keyring keys, String wanted) implements
         return "%016x-%016x".formatted(cluster, id);
     }
 
+    /// The cluster in the name of a timeline.
+    public static long clusterOf(String timelineName) {
+        return Long.parseUnsignedLong(timelineName.substring(0, timelineName.indexOf('-')), 16);
+    }
+
     public Timeline timeline(String name) {
         return new Timeline(store, keys, name);
     }

@@ -1,8 +1,11 @@
 package io.balsa.server.service.backup.restore;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.kv.store.auth.AuthState;
+import io.balsa.kv.store.auth.AuthStateFormat;
 import io.balsa.kv.store.auth.User;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command;
@@ -21,12 +24,17 @@ import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.spi.LogWrite;
 import io.balsa.server.service.auth.Passwords;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
+import io.balsa.server.service.codec.Sha256;
 import io.balsa.server.service.lifecycle.RecoveryFiles;
 import io.balsa.server.service.time.TimeMarker.RevisionBump;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.security.DigestOutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -91,8 +99,9 @@ public final class RestoredStore {
             InitialMember member,
             KvStore store)
             throws IOException {
+        var files = new RecoveryFiles(recovery);
         if (member.predecessor != 0) {
-            new RecoveryFiles(recovery).addPredecessor(member.predecessor);
+            files.addPredecessor(member.predecessor);
         }
         var flaws = new ArrayList<String>();
         var adjusted =
@@ -108,6 +117,7 @@ public final class RestoredStore {
                     String.join("; ", flaws)
                             + ". To restore it nevertheless, use 'balsa restore --partial'");
         }
+        files.setRestored(origin(member.predecessor, store));
         if (!options.keepsRevisions) {
             var _ = store.apply(FIRST, CommandFormat.encode(new Command.RequireBump()));
         }
@@ -132,6 +142,25 @@ public final class RestoredStore {
                 store.content().leases().size(),
                 store.auth().users().size(),
                 flaws);
+    }
+
+    /// The same for members that are restored from the same data with the same options. Never 0.
+    private long origin(long predecessor, KvStore store) throws IOException {
+        var digest = Sha256.digest();
+        try (var out =
+                new DataOutputStream(
+                        new DigestOutputStream(OutputStream.nullOutputStream(), digest))) {
+            out.writeLong(predecessor);
+            out.writeLong(content.revision());
+            out.writeLong(store.keyValueHash());
+            out.writeBoolean(options.keepsRevisions);
+            out.writeLong(requireNonNullElse(options.startRevision, 0L));
+            for (var lease : content.leases().stream().mapToLong(Lease::id).sorted().toArray()) {
+                out.writeLong(lease);
+            }
+            AuthStateFormat.write(store.auth(), out);
+        }
+        return ByteBuffer.wrap(digest.digest()).getLong() | 1;
     }
 
     private static AuthState withUsablePasswords(AuthState auth, List<String> flaws) {
