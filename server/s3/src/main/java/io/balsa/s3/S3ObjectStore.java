@@ -15,6 +15,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.ObjectLockLegalHoldStatus;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.utils.Md5Utils;
 
@@ -23,12 +24,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/// An object store in a bucket. It uses only the four calls that every compatible server has, and
+/// An object store in a bucket. It uses only the five calls that every compatible server has, and
 /// the SDK's default chain of credentials. The client is created by the first call, so a member
 /// that never leads does not pay for it.
 final class S3ObjectStore implements ObjectStore {
@@ -114,6 +116,9 @@ final class S3ObjectStore implements ObjectStore {
     @Override
     public void delete(List<String> names) throws IOException {
         for (var name : names) {
+            if (isLocked(name)) {
+                throw new AccessDeniedException(name, null, "it is under an Object Lock");
+            }
             try {
                 call(s3 ->
                         s3.deleteObject(
@@ -129,6 +134,20 @@ final class S3ObjectStore implements ObjectStore {
                 throw failure;
             }
         }
+    }
+
+    /// Amazon accepts the deletion of a locked object: it hides the object behind a delete marker.
+    private boolean isLocked(String name) throws IOException {
+        return call(s3 -> {
+            try {
+                var object = s3.headObject(head -> head.bucket(location.bucket()).key(key(name)));
+                var until = object.objectLockRetainUntilDate();
+                return object.objectLockLegalHoldStatus() == ObjectLockLegalHoldStatus.ON
+                        || (until != null && until.isAfter(Instant.now()));
+            } catch (NoSuchKeyException _) {
+                return false;
+            }
+        });
     }
 
     private String key(String name) {
@@ -149,11 +168,13 @@ final class S3ObjectStore implements ObjectStore {
         }
     }
 
-    /// The SDK lists every place where it has looked.
+    /// For credentials, the SDK names its classes, and then why each source has failed.
     private static String explain(String message) {
         if (message.startsWith("Unable to load credentials")) {
-            return "there are no credentials for S3: set AWS_ACCESS_KEY_ID and"
-                    + " AWS_SECRET_ACCESS_KEY, or give the machine a role";
+            return "cannot get credentials for S3: set AWS_ACCESS_KEY_ID and"
+                    + " AWS_SECRET_ACCESS_KEY, use a profile, or give the machine a role. Each"
+                    + " source has failed: "
+                    + message.substring(message.indexOf(" : [") + 1).replaceFirst("^: ", "");
         }
         return message.startsWith("Unable to load region")
                 ? "the region is unknown: add ?region=NAME to the URL, or set AWS_REGION"

@@ -14,6 +14,8 @@ import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
+import io.balsa.server.process.BackupStores;
+import io.balsa.server.service.backup.ContinuousBackup.BackupLocation;
 import io.balsa.server.service.time.TimeMarker.RevisionBump;
 import io.balsa.server.startup.StartException;
 import io.balsa.testkit.TestCluster;
@@ -28,6 +30,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -97,6 +100,26 @@ class BackupCommandIT {
                 .contains(
                         last.substring("some/path/".length()),
                         "The latest restorable point before it is");
+    }
+
+    @Test
+    void deletesNoObjectFromS3WhileItIsLocked() throws Exception {
+        var s3 = cluster.keep(new InProcessS3());
+        List.of("p/expired", "p/free", "p/held", "p/retained")
+                .forEach(key -> s3.objects().put(key, new byte[1]));
+        s3.retain("p/expired", Instant.now().minusSeconds(60));
+        s3.retain("p/retained", Instant.now().plusSeconds(3_600));
+        s3.hold("p/held");
+
+        try (var archive = BackupStores.open(new BackupLocation(s3.url("p"), null))) {
+            archive.store().delete(List.of("absent", "expired", "free"));
+            for (var locked : List.of("held", "retained")) {
+                assertThatThrownBy(() -> archive.store().delete(List.of(locked)))
+                        .isInstanceOf(AccessDeniedException.class);
+            }
+        }
+
+        assertThat(s3.objects()).containsOnlyKeys("p/held", "p/retained");
     }
 
     private void restoreAndJoin(String url, String key) throws Exception {

@@ -9,17 +9,22 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /// An S3 server with one bucket, on loopback. It checks no signatures, lists two names per page,
-/// and demands a checksum of each upload, as under an Object Lock.
+/// and demands a checksum of each upload, as under an Object Lock. As in Amazon's buckets with
+/// versions, a deletion succeeds even if the object is locked, and only hides it.
 final class InProcessS3 implements AutoCloseable {
     private static final String BUCKET = "/bucket";
     private static final int PAGE_NAMES = 2;
 
     private final NavigableMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
+    private final Map<String, Map<String, String>> headers = new ConcurrentHashMap<>();
     private final HttpServer server;
 
     InProcessS3() throws IOException {
@@ -35,6 +40,14 @@ final class InProcessS3 implements AutoCloseable {
 
     NavigableMap<String, byte[]> objects() {
         return objects;
+    }
+
+    void retain(String key, Instant until) {
+        headers.put(key, Map.of("x-amz-object-lock-retain-until-date", until.toString()));
+    }
+
+    void hold(String key) {
+        headers.put(key, Map.of("x-amz-object-lock-legal-hold", "ON"));
     }
 
     private void serve(HttpExchange exchange) throws IOException {
@@ -56,6 +69,10 @@ final class InProcessS3 implements AutoCloseable {
                 case "DELETE" -> {
                     objects.remove(key);
                     exchange.sendResponseHeaders(204, -1);
+                }
+                case "HEAD" -> {
+                    headers.getOrDefault(key, Map.of()).forEach(exchange.getResponseHeaders()::add);
+                    exchange.sendResponseHeaders(objects.containsKey(key) ? 200 : 404, -1);
                 }
                 default -> get(exchange, key);
             }

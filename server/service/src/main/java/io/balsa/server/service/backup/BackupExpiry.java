@@ -26,7 +26,8 @@ import java.util.function.Predicate;
 /// What the store refuses to delete, as under an Object Lock, stays restorable until it does.
 ///
 /// @param timeline without keys, because what expires may have been written with another one
-record BackupExpiry(Timeline timeline, BackupLog log) {
+/// @param upload runs after each deletion, so that slow deletions do not delay the backup
+record BackupExpiry(Timeline timeline, BackupLog log, Runnable upload) {
     private static final Logger LOG = LoggerFactory.getLogger(BackupExpiry.class);
 
     /// Clocks that have all jumped ahead must not delete the whole history at once.
@@ -110,7 +111,7 @@ record BackupExpiry(Timeline timeline, BackupLog log) {
     private boolean delete(Kind kind, ObjectName before, Predicate<ObjectName> isUnused)
             throws IOException {
         try {
-            timeline.deleteIf(kind, before.number() - 1, isUnused);
+            timeline.deleteIf(kind, before.number() - 1, isUnused, upload);
             return true;
         } catch (AccessDeniedException refused) {
             LOG.info(

@@ -187,12 +187,14 @@ public final class ContinuousBackup {
     /// @param span null if nothing is known to be restorable
     /// @param timeline empty if it is not known yet
     /// @param isDamaged whether damage has been found, and not dealt with yet
+    /// @param checkOutage for how long the objects could not be read back; zero if they can
     /// @param alarms the notices of the last day, in order
     public record BackupStatus(
             Duration age,
             @Nullable Span span,
             String timeline,
             boolean isDamaged,
+            Duration checkOutage,
             List<Notice> alarms) {
         /// What has been uploaded and read back.
         ///
@@ -202,11 +204,11 @@ public final class ContinuousBackup {
         public record Span(Instant oldest, long revision, Instant checked) {}
 
         static BackupStatus unknown() {
-            return new BackupStatus(Duration.ZERO, null, "", false, List.of());
+            return new BackupStatus(Duration.ZERO, null, "", false, Duration.ZERO, List.of());
         }
 
         BackupStatus withAge(Duration other) {
-            return new BackupStatus(other, span, timeline, isDamaged, alarms);
+            return new BackupStatus(other, span, timeline, isDamaged, checkOutage, alarms);
         }
     }
 

@@ -67,7 +67,6 @@ final class TermBackup {
     private @Nullable TimelineBackup timeline;
     private long uploadedRevision;
     private boolean isCurrent;
-    private boolean isNewTimeline;
 
     /// @param nanos the backup has all that was acknowledged before; null if that is unknown
     /// @param behindMillis see [BackupState#getBehindUnixMs]
@@ -207,7 +206,6 @@ final class TermBackup {
                     "it is encrypted, but this member has no backup.key_file: set that, or use"
                             + " another bucket or directory for a backup without encryption");
         }
-        isNewTimeline |= log.state().getTimeline().isEmpty();
         log.update(state -> {
             if (state.getDestination() != destination) {
                 state.setDestination(destination).clearCheckpoint().clearOldest();
@@ -218,23 +216,7 @@ final class TermBackup {
             timeline = new TimelineBackup(backup, log);
             recordWhetherBehind();
         }
-        if (isNewTimeline) {
-            warnOfOtherTimelines();
-            isNewTimeline = false;
-        }
         return timeline;
-    }
-
-    /// Clusters may share a URL, so only the operator knows whether this is a mistake.
-    private void warnOfOtherTimelines() throws IOException {
-        var others = backup.archive.timelineNames();
-        if (!others.isEmpty()) {
-            LOG.warn(
-                    "starting a new timeline, although backup.url already has {}. If this cluster"
-                            + " was started with empty disks in place of a lost one, it lacks that"
-                            + " data: stop it, and restore the backup",
-                    others);
-        }
     }
 
     /// Only the destination can tell, because several URLs may lead to it.
@@ -261,17 +243,21 @@ final class TermBackup {
                         view,
                         (step, part) -> {
                             scan.report(step, part);
-                            if (isUploadDue()) {
-                                upload();
-                            }
+                            uploadIfDue();
                         });
                 publish();
             }
         } catch (IOException failure) {
-            current.inspect(settings.get());
+            current.inspect(settings.get(), this::uploadIfDue);
             throw failure;
         }
-        current.inspect(settings.get());
+        current.inspect(settings.get(), this::uploadIfDue);
+    }
+
+    private void uploadIfDue() {
+        if (isUploadDue()) {
+            upload();
+        }
     }
 
     /// So that elections do not hide an outage.
@@ -322,6 +308,7 @@ final class TermBackup {
                                 span,
                                 recorded.state().getTimeline(),
                                 current != null && current.isDamaged(),
+                                current == null ? Duration.ZERO : current.checkOutage(),
                                 current == null ? List.of() : current.alarms()));
     }
 

@@ -16,6 +16,7 @@ import io.balsa.server.service.backup.archive.Timeline.Sealed;
 import io.balsa.server.service.backup.archive.ValueObject;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,10 +58,17 @@ final class TimelineBackup {
     private long liveBytes;
     private long inspectionDueNanos;
 
+    /// Since when every inspection has failed; null if the last one has not.
+    private @Nullable Long failingSinceNanos;
+
     TimelineBackup(ContinuousBackup backup, BackupLog log) {
         this.backup = backup;
         this.log = log;
-        this.timeline = backup.archive.timeline(log.state().getTimeline());
+        this.timeline =
+                new Timeline(
+                        new UnreadableObjects(backup.archive.store(), backup::nanos),
+                        backup.archive.keys(),
+                        log.state().getTimeline());
         this.changes = new ChangeUploader(backup, log, timeline);
         this.checkpoints =
                 new CheckpointUploader(
@@ -91,6 +99,11 @@ final class TimelineBackup {
 
     long checkedMillis() {
         return schedule.checkedMillis();
+    }
+
+    /// For how long the objects could not be read back; zero if they can.
+    Duration checkOutage() {
+        return Duration.ofNanos(failingSinceNanos == null ? 0 : backup.nanos() - failingSinceNanos);
     }
 
     /// Uploads the changes up to now, and returns the state that the latest object ends with. It
@@ -164,7 +177,9 @@ final class TimelineBackup {
     }
 
     /// Reads some objects back and, once per period, deletes what has expired. It needs a pin.
-    void inspect(BackupSettings settings) throws IOException {
+    ///
+    /// @param upload runs between two deletions, and may catch up
+    void inspect(BackupSettings settings, Runnable upload) throws IOException {
         var period =
                 Collections.min(
                         List.of(
@@ -173,9 +188,19 @@ final class TimelineBackup {
         if (!isRestorable() || !check.knowsTheEnd()) {
             return;
         }
+        try {
+            inspect(settings.retention(), period, upload);
+            failingSinceNanos = null;
+        } catch (IOException failure) {
+            failingSinceNanos = requireNonNullElse(failingSinceNanos, backup.nanos());
+            throw failure;
+        }
+    }
+
+    private void inspect(Duration retention, Duration period, Runnable upload) throws IOException {
         if (backup.nanos() - inspectionDueNanos >= 0) {
             var all = timeline.list(Kind.CHECKPOINTS, 0, Long.MAX_VALUE).names();
-            expire(all, backup.time.clock().cutoffMillis(settings.retention()));
+            expire(all, backup.time.clock().cutoffMillis(retention), upload);
             check.chooseOlder(all);
             check.auditSoon();
             inspectionDueNanos = backup.nanos() + period.toNanos();
@@ -184,11 +209,12 @@ final class TimelineBackup {
     }
 
     /// The history before a fork is also that of the other writer.
-    private void expire(List<ObjectName> all, long cutoffMillis) throws IOException {
+    private void expire(List<ObjectName> all, long cutoffMillis, Runnable upload)
+            throws IOException {
         var now = backup.millis();
         if (check.notices().stream().allMatch(notice -> notice.keepUntilMillis() < now)) {
             var needed = schedule.all(Kind.VALUES).stream().map(Item::name).toList();
-            new BackupExpiry(new Timeline(timeline.store(), Keyring.NONE, name()), log)
+            new BackupExpiry(new Timeline(timeline.store(), Keyring.NONE, name()), log, upload)
                     .deleteBefore(cutoffMillis, now, all, needed);
             deleteNoticesBefore(Math.min(cutoffMillis, now - ALARM_PERIOD.toMillis()));
         }

@@ -52,6 +52,9 @@ final class HealthAssessment {
 
     private static final String CHECK_DISK = "Check the disk, and other processes that use it.";
 
+    private static final String CHECK_DESTINATION =
+            "Check the leader's log, and the destination in backup.url.";
+
     private static final String REGAIN_QUORUM =
             "Restart or reconnect members until a majority of the voters is up with its data. If"
                     + " that data is lost, stop all members, start the one with the highest last"
@@ -346,7 +349,14 @@ final class HealthAssessment {
                             ? "the backup is %s behind".formatted(duration(backups.getAgeSeconds()))
                             : "the backup has been incomplete or unreachable for "
                                     + duration(backups.getAgeSeconds()),
-                    "Check the leader's log, and the destination in backup.url.");
+                    CHECK_DESTINATION);
+        } else if (backups.getCheckOutageSeconds() > BACKUP_GRACE_SECONDS) {
+            add(
+                    Kind.BACKUP_OVERDUE,
+                    null,
+                    "the backup may not be restorable: its check has been failing for "
+                            + duration(backups.getCheckOutageSeconds()),
+                    CHECK_DESTINATION);
         }
     }
 

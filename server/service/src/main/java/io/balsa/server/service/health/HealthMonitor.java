@@ -354,6 +354,7 @@ public final class HealthMonitor {
             report.setDamage("objects are damaged, and are being uploaded again");
         }
         return report.setAgeSeconds(status.age().toSeconds())
+                .setCheckOutageSeconds(status.checkOutage().toSeconds())
                 .setTimeline(status.timeline())
                 .build();
     }

@@ -7,11 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Objects.requireNonNull;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
-
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.kv.store.lease.Lease;
@@ -43,6 +38,7 @@ import io.balsa.wire.etcd.LeaseGrantRequest;
 import io.balsa.wire.etcd.LeaseGrpc;
 import io.balsa.wire.etcd.LeaseRevokeRequest;
 import io.balsa.wire.etcd.PutRequest;
+import io.balsa.wire.v1.ClusterHealth.Problem.Kind;
 import io.balsa.wire.v1.KVServiceGrpc;
 import io.balsa.wire.v1.ReplayRequest;
 import io.grpc.ManagedChannel;
@@ -53,13 +49,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -258,8 +254,8 @@ class ContinuousBackupTest {
     @Test
     void aFormerLeaderDoesNotReuseTheValuesOfALaterCheckpoint() throws IOException {
         members.cluster().tune(tuning -> tuning.withBackupObjectBytes(1_000));
+        var servers = VirtualMembers.settingsOfThree(BACKUP).stream().map(members::start).toList();
         objects.setConditions(Conditions.DOWN);
-        var servers = members.three(BACKUP);
         var former = members.leader(servers);
         for (var key : List.of("a", "b", "c")) {
             put(former, key, "x".repeat(100));

@@ -275,23 +275,22 @@ public record Timeline(ObjectStore store, Keyring keys, String name) {
 
     /// Deletes objects with their replacements.
     ///
+    /// @param afterEach runs after each deletion
     /// @throws AccessDeniedException if the store does not allow that, or not yet
-    public void deleteIf(Kind kind, long lastNumber, Predicate<ObjectName> isUnused)
+    public void deleteIf(
+            Kind kind, long lastNumber, Predicate<ObjectName> isUnused, Runnable afterEach)
             throws IOException {
         var page = List.of("");
         do {
             page = store.list(path(kind, ""), page.getLast(), PAGE_NAMES);
-            var unused = new ArrayList<String>();
             var isLast = false;
             for (var fileName : page) {
                 var found = ObjectName.parse(fileName);
                 isLast |= found != null && found.number() > lastNumber;
                 if (found != null && !isLast && isUnused.test(found)) {
-                    unused.add(path(kind, fileName));
+                    store.delete(List.of(path(kind, fileName)));
+                    afterEach.run();
                 }
-            }
-            if (!unused.isEmpty()) {
-                store.delete(unused);
             }
             page = isLast ? List.of() : page;
         } while (page.size() == PAGE_NAMES);
