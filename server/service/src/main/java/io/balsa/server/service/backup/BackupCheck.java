@@ -235,7 +235,9 @@ final class BackupCheck {
     }
 
     /// Reads the objects that are due. It needs a pin.
-    void step(long periodMillis) throws IOException {
+    ///
+    /// @param upload runs after each object, and may catch up
+    void step(long periodMillis, Runnable upload) throws IOException {
         var budget = (long) backup.objectBytes;
         for (var item = schedule.due(backup.millis(), periodMillis);
                 item != null && budget > 0;
@@ -249,6 +251,7 @@ final class BackupCheck {
             }
             schedule.onChecked(item, millis);
             budget -= Math.max(bytes, Math.ceilDiv(backup.objectBytes, STEP_OBJECTS_MAX));
+            upload.run();
         }
     }
 

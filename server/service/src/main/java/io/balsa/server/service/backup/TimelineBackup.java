@@ -178,7 +178,7 @@ final class TimelineBackup {
 
     /// Reads some objects back and, once per period, deletes what has expired. It needs a pin.
     ///
-    /// @param upload runs between two deletions, and may catch up
+    /// @param upload runs after each read and each deletion, and may catch up
     void inspect(BackupSettings settings, Runnable upload) throws IOException {
         var period =
                 Collections.min(
@@ -205,7 +205,7 @@ final class TimelineBackup {
             check.auditSoon();
             inspectionDueNanos = backup.nanos() + period.toNanos();
         }
-        check.step(period.toMillis());
+        check.step(period.toMillis(), upload);
     }
 
     /// The history before a fork is also that of the other writer.

@@ -65,8 +65,12 @@ final class UnreadableObjects implements ObjectStore {
     }
 
     private boolean canReadAnother(String name) {
+        if (witness == null || witness.equals(name)) {
+            return false;
+        }
         try {
-            return witness != null && !witness.equals(name) && store.get(witness).length >= 0;
+            store.get(witness);
+            return true;
         } catch (IOException _) {
             return false;
         }

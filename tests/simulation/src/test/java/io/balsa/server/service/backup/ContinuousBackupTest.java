@@ -972,7 +972,7 @@ class ContinuousBackupTest {
             advanceSeconds(2);
             peak = Math.max(peak, namesIn("changes").size());
             assertThat(second < 20 ? Duration.ZERO : status(server).age())
-                    .isLessThan(Duration.ofSeconds(20));
+                    .isLessThan(Duration.ofSeconds(12));
         }
 
         assertThat(peak).as("objects have expired").isLessThan(160);
