@@ -74,6 +74,7 @@ class SeamsTest {
                                 "io.balsa.raft.log.disk.FileDisk",
                                 "io.balsa.raft.log.disk.FileStatus",
                                 "io.balsa.raft.log.disk.DirectFile",
+                                "io.balsa.raft.log.disk.NoSpace",
                                 "io.balsa.raft.log.disk.DataDirectory",
                                 "io.balsa.raft.log.disk.WindowsDisk",
                                 // The files of the application, which are real in the simulator

@@ -63,9 +63,10 @@ public final class EtcdDataDirectory {
 
     private static final String GUARD =
             """
-            This directory holds the data of Balsa, in member/balsa. etcd cannot read it, and would
-            start an empty cluster here. It needs a directory of this name, so this file stops it.
-            To migrate to etcd, save a snapshot, and restore it into an empty directory.
+            This directory holds the data of Balsa, in member/balsa. etcd cannot read it,
+            and would start an empty cluster here. It needs a directory of this name, so
+            this file stops it. To migrate to etcd, save a snapshot, and restore it into
+            an empty directory.
             """;
 
     private final Path root;

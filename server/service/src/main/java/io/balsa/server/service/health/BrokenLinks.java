@@ -27,7 +27,7 @@ record BrokenLinks(List<Link> links) {
                 members.stream()
                         .filter(member -> member.getVoter() && member.getState() == State.UP)
                         .map(member -> MemberId.of(member.getId()))
-                        .filter(view.state().followers()::containsKey)
+                        .filter(id -> view.state().followers().containsKey(id))
                         .toList();
         var links = new ArrayList<Link>();
         for (var i = 0; i < followers.size(); i++) {

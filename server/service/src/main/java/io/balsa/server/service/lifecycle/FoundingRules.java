@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// The part of the [Rules] that keeps a member from founding an empty cluster in the place of one
-/// that has served. Each method returns null if it has no objection.
+/// that has served. Each method returns null if the member may go on.
 record FoundingRules(Intent intent, Survey survey, Empty disk) {
     private static final String REMEDIES =
             "To restore it, run 'balsa restore', or set restore.from. To start without its data,"

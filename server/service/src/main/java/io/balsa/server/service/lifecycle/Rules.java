@@ -169,14 +169,14 @@ record Rules(Intent intent, Survey survey) {
         var self = new Identity(cluster, way.self());
         var founding = new FoundingRules(intent, survey, disk);
         if (way.foundsAlone()) {
-            var objection = founding.alone();
-            objection = objection != null ? objection : founding.besideBackup();
-            return objection != null ? objection : new Start(self, way.members(), "");
+            var obstacle = founding.alone();
+            obstacle = obstacle != null ? obstacle : founding.besideBackup();
+            return obstacle != null ? obstacle : new Start(self, way.members(), "");
         }
-        var objection = way.bootstraps() ? founding.besideBackup() : null;
-        if (objection instanceof Decision.ReadBackups) {
-            return objection;
-        } else if ((intent.id() == null || objection != null)
+        var obstacle = way.bootstraps() ? founding.besideBackup() : null;
+        if (obstacle instanceof Decision.ReadBackups) {
+            return obstacle;
+        } else if ((intent.id() == null || obstacle != null)
                 && way.members().size() > 1
                 && !hasAsked()) {
             return new Ask(intent.contacts(), DESCRIBE);
@@ -184,9 +184,9 @@ record Rules(Intent intent, Survey survey) {
         var refusal = intent.id() == null ? refusalOfInitial(way, cluster) : null;
         if (refusal != null) {
             return refusal;
-        } else if (objection != null
+        } else if (obstacle != null
                 && survey.from(cluster).noneMatch(each -> each.getCommitted().getIndex() > 1)) {
-            return objection;
+            return obstacle;
         }
         return way.bootstraps() ? new Start(self, way.members(), "") : new Start(self, "");
     }
@@ -367,10 +367,10 @@ record Rules(Intent intent, Survey survey) {
                                     ALL_INITIAL_MEMBERS));
         }
         var founding = new FoundingRules(intent, survey, disk);
-        var objection = expected == 1 ? founding.alone() : null;
-        objection = objection != null || way.restores() ? objection : founding.besideBackup();
-        if (objection != null) {
-            return objection;
+        var obstacle = expected == 1 ? founding.alone() : null;
+        obstacle = obstacle != null || way.restores() ? obstacle : founding.besideBackup();
+        if (obstacle != null) {
+            return obstacle;
         } else if (!candidates.getFirst().equals(self)) {
             return waitToJoin(describe(candidates.subList(0, 1)) + " founds the cluster");
         }

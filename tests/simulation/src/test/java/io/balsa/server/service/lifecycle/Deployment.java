@@ -194,7 +194,16 @@ final class Deployment {
         members.advance(Duration.ofSeconds(1));
         crash();
         restore(first, List.of(first), RestoredStore.Options.DEFAULT);
+        // It may expect the other machines, which here lose their data only until it has met them.
+        var copies = others.stream().map(SimulatedServer::copyData).toList();
+        if (way == Way.DISCOVERY) {
+            others.forEach(SimulatedServer::wipe);
+            others.forEach(SimulatedServer::start);
+        }
         first.start();
+        members.runUntil(first::isUp);
+        others.forEach(SimulatedServer::crash);
+        copies.forEach(Runnable::run);
     }
 
     /// Replaces the data of `member` by the cluster's, as one of the `voters` of a new cluster.
