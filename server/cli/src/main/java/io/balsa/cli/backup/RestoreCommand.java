@@ -172,7 +172,7 @@ public final class RestoreCommand implements Runnable {
         If the member runs as another user, first give it that directory with 'chown -R'.
         Next, start this member or its service with the usual options. Then start the others
         with theirs, with empty data directories and --join %s
-        Do not restore on them too: each restore creates a separate cluster.
+        It serves once its former cluster is stopped and, with --expect, the others have started.
         """
                 .formatted(
                         result.isPartial() ? "a part of " : "",

@@ -59,7 +59,8 @@ record FoundingRules(Intent intent, Survey survey, Empty disk) {
                                     own.get().getCluster(), Survey.addresses(own.get()).toList()));
         }
         return survey.waitedNanos() < Rules.LEADER_CALL_NANOS
-                ? new Wait("about to found a cluster, unless an existing one calls this member")
+                ? new Wait(
+                        "about to found a cluster, unless an existing one calls this member", true)
                 : null;
     }
 }

@@ -251,7 +251,7 @@ record Rules(Intent intent, Survey survey) {
     }
 
     private static Wait waitToJoin(String why) {
-        return new Wait("waiting to join a cluster: " + why);
+        return new Wait("waiting to join a cluster: " + why, true);
     }
 
     /// The id comes from a linearizable read, since a stale member could name a removed member that
@@ -874,7 +874,13 @@ record Rules(Intent intent, Survey survey) {
         record Assemble(LogPlan plan) implements Decision {}
 
         /// Change nothing, and decide again soon.
-        record Wait(String reason) implements Decision {}
+        ///
+        /// @param isUsual whether a start normally includes this wait
+        record Wait(String reason, boolean isUsual) implements Decision {
+            Wait(String reason) {
+                this(reason, false);
+            }
+        }
 
         /// Change nothing, and end.
         record Refuse(String reason) implements Decision {}

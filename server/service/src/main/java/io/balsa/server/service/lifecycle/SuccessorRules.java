@@ -126,7 +126,8 @@ record SuccessorRules(Intent intent, Survey survey, Stopped disk, Set<Address> p
         } else if (!restored.getFirst().equals(self)) {
             return new Wait(
                     Newcomers.describe(restored.subList(0, 1))
-                            + " has the same restored data, and founds the cluster");
+                            + " has the same restored data, and founds the cluster",
+                    true);
         } else if (way.expectedVoters() <= 1) {
             return afterCallers();
         }
@@ -142,13 +143,15 @@ record SuccessorRules(Intent intent, Survey survey, Stopped disk, Set<Address> p
                                 found.size(),
                                 way.expectedVoters(),
                                 Newcomers.describe(found),
-                                survey.isComplete() ? "" : survey.describeProblems() + ". "));
+                                survey.isComplete() ? "" : survey.describeProblems() + ". "),
+                true);
     }
 
     /// Its configuration need not name the old members, but they know its address.
     private Decision afterCallers() {
         return survey.waitedNanos() < Rules.LEADER_CALL_NANOS
-                ? new Wait("this member was restored, and first lets its former cluster call it")
+                ? new Wait(
+                        "this member was restored, and first lets its former cluster call it", true)
                 : new Decision.ConfirmRestore();
     }
 }

@@ -422,7 +422,7 @@ public final class Supervisor {
                     decide(Survey.NONE);
                 }
                 case Decision.Assemble(var plan) -> assemble(plan);
-                case Wait(var reason) -> pause(reason);
+                case Wait wait -> pause(wait);
                 case Refuse(var reason) -> throw new Refusal(reason);
                 case Resume decision -> resume(decision, survey);
                 case Decision.ReportLoss(var other, var reason) -> {
@@ -495,7 +495,7 @@ public final class Supervisor {
             if (failure.isEmpty()) {
                 decide(Survey.NONE);
             } else {
-                pause(failure);
+                pause(new Wait(failure));
             }
         }
 
@@ -530,11 +530,11 @@ public final class Supervisor {
                     Survey.take(machine.network(), ask, clock, SURVEY_NANOS_MAX, _ -> false, next));
         }
 
-        private void pause(String reason) throws Exception {
-            problem = PrintableText.of(reason);
+        private void pause(Wait wait) throws Exception {
+            problem = PrintableText.of(wait.reason());
             firstWaitNanos = waits == 0 ? clock.nanoTime() : firstWaitNanos;
             if (waits++ % ATTEMPTS_PER_LOG_LINE == 0) {
-                log(isWaitUsual() ? LOG::info : LOG::warn);
+                log(wait.isUsual() ? LOG::info : LOG::warn);
             }
             if (holdings instanceof Empty && waits % WAITS_PER_BACKUP_READ == 0) {
                 holdings = new Empty();
@@ -544,12 +544,6 @@ public final class Supervisor {
                 machine.explainWaiting();
             }
             decideAfter(Math.min((1 + waits / 20) * RETRY_NANOS_MIN, RETRY_NANOS_MAX));
-        }
-
-        private boolean isWaitUsual() {
-            return holdings instanceof Empty
-                    || (stopped().isJustRestored()
-                            && clock.nanoTime() - firstWaitNanos < Rules.LEADER_CALL_NANOS);
         }
 
         private void log(Consumer<String> level) {
