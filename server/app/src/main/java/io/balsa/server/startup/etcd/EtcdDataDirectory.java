@@ -55,9 +55,9 @@ import java.util.zip.CRC32C;
 ///     member/balsa.importing     the same, until an import is complete
 ///
 /// An import writes `balsa.importing`, moves `snap` into it, and renames it. After a crash before
-/// the move it starts over, and after the move it only renames. So a database in `snap` is always news:
-/// if it appears next to `balsa`, etcd or a restore has been here since. No file of etcd is changed or
-/// deleted.
+/// the move it starts over, and after the move it only renames. So a database in `snap` is always
+/// news: if it appears next to `balsa`, etcd or a restore has been here since. No file of etcd is
+/// changed or deleted.
 public final class EtcdDataDirectory {
     private static final String IMPORTED = "imported-snap";
 
