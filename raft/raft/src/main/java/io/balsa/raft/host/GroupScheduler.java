@@ -105,7 +105,8 @@ final class GroupScheduler {
         lane.wakeAt(timers.isEmpty() ? NEVER : timers.first().timerAt);
     }
 
-    /// See [io.balsa.raft.node.hosting.Hosting#lingerNanos].
+    /// How long a group's work may wait for more, so that both share a round of messages. Zero
+    /// unless the host is so busy that a round spends about as long in its queues.
     long lingerNanos() {
         return Math.max(0, (long) averageRuns - CALM_RUNS_MAX) * LINGER_NANOS_PER_RUN;
     }

@@ -99,7 +99,7 @@ final class LeaderBalancer {
 
     private void run() {
         var now = shared.runtime().now();
-        var isCalm = !shared.host().hasWaitingElections() && shared.creations().waiting() == 0;
+        var isCalm = !shared.budgets().hasWaitingElections() && shared.creations().waiting() == 0;
         if (isDraining || (setup.options().balancesLeaders() && isCalm)) {
             new Round(now).run();
         }

@@ -12,17 +12,15 @@ import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.node.MemberLogger;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.hosting.Hosting;
-import io.balsa.raft.node.hosting.MemberLogger;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.slf4j.MDC;
 
 import java.util.List;
@@ -36,12 +34,12 @@ import java.util.random.RandomGenerator;
 
 /// One member on a host, from its start to its stop. It gives the member its share of the host's
 /// threads, link and budgets.
-final class Replica<R> implements Hosting.Owner {
+final class Replica<R> {
     private final GroupId group;
     private final MemberId member;
     private final Shared shared;
     private final Consumer<Replica<R>> onRemoved;
-    private final Hosting hosting;
+    private final ReplicaDriver driver;
     private final Map<Object, Subscription> subscriptions = new ConcurrentHashMap<>(0);
     private final MemberLogger logger;
     private final GroupLink link = new GroupLink();
@@ -67,7 +65,7 @@ final class Replica<R> implements Hosting.Owner {
         this.member = member;
         this.shared = shared;
         this.onRemoved = onRemoved;
-        hosting = new Hosting(shared.host(), this);
+        driver = new ReplicaDriver(this, shared);
         logger = MemberLogger.of(group);
     }
 
@@ -79,7 +77,7 @@ final class Replica<R> implements Hosting.Owner {
                 new GroupTransport(),
                 random,
                 Observer.NONE,
-                hosting);
+                driver);
     }
 
     void start(RaftSetup<R> setup, EntryId applied) {
@@ -94,8 +92,8 @@ final class Replica<R> implements Hosting.Owner {
         return initialVoters;
     }
 
-    Hosting hosting() {
-        return hosting;
+    ReplicaDriver driver() {
+        return driver;
     }
 
     /// Call it after the member has stopped.
@@ -144,7 +142,7 @@ final class Replica<R> implements Hosting.Owner {
         }
     }
 
-    private void expediteLoop() {
+    void expediteLoop() {
         var lane = loop;
         if (lane != null) {
             lane.expedite();
@@ -204,20 +202,14 @@ final class Replica<R> implements Hosting.Owner {
         }
     }
 
-    // ---- For the member ----
+    // ---- For the driver ----
 
-    @Override
-    public MemberLogger logger(Logger usual) {
+    MemberLogger logger() {
         return logger;
     }
 
-    @Override
-    public void onPermit() {
-        expediteLoop();
-    }
-
-    @Override
-    public void onIteration(RaftState state, boolean isQuiescent) {
+    /// Called at the end of each iteration of the event loop.
+    void onIteration(RaftState state, boolean isQuiescent) {
         this.state = state;
         this.isQuiescent = isQuiescent;
         isDormant =

@@ -399,7 +399,7 @@ final class Replicas<R> {
                     opened.applied);
             parts.release(stores);
         } catch (IOException | RuntimeException failure) {
-            replica.hosting().close();
+            replica.driver().close();
             closeMachine(group, opened.own, completedFuture(null));
             throw failure;
         }

@@ -16,7 +16,6 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerTransport;
-import io.balsa.raft.node.hosting.Liveness;
 import io.balsa.raft.node.metrics.RaftCounters;
 import io.balsa.raft.node.runtime.Callbacks;
 import io.balsa.raft.node.runtime.FailFastRuntime;
@@ -163,8 +162,8 @@ public final class RunningHost<R> implements RaftHost<R> {
                 shared.leaders().get(),
                 (int) running.stream().filter(replica -> replica.state().leader() == null).count(),
                 (int) running.stream().filter(Replica::isQuiescent).count(),
-                shared.host().memoryBytes(),
-                shared.host().logBytes(),
+                shared.budgets().memoryBytes(),
+                shared.budgets().logBytes(),
                 replicas.failures(),
                 peers().liveHosts());
     }
@@ -364,9 +363,9 @@ public final class RunningHost<R> implements RaftHost<R> {
 
     /// An idle group's share of the log shrinks as other groups write.
     private void wakeLongLogs() {
-        if (shared.host().hasLongLogs()) {
+        if (shared.budgets().hasLongLogs()) {
             replicas.running().stream()
-                    .filter(replica -> replica.hosting().isLogLong())
+                    .filter(replica -> replica.driver().isLogLong())
                     .forEach(Replica::wakeLoop);
         }
     }

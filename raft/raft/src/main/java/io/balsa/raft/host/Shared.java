@@ -1,8 +1,7 @@
 package io.balsa.raft.host;
 
 import io.balsa.raft.node.PeerTransport;
-import io.balsa.raft.node.hosting.Host;
-import io.balsa.raft.node.hosting.Permits;
+import io.balsa.raft.node.limit.Permits;
 import io.balsa.raft.node.runtime.NodeRuntime;
 
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,27 +18,19 @@ record Shared(
         GroupScheduler scheduler,
         PeerTransport.Link link,
         Peers peers,
-        Host host,
+        HostBudgets budgets,
         Permits creations,
         AtomicInteger leaders) {
     static Shared of(
             HostSetup<?> setup, NodeRuntime runtime, PeerTransport.Link link, Peers peers) {
         var options = setup.options();
-        var scheduler = new GroupScheduler(runtime);
-        var host =
-                new Host(
-                        options.memoryBytesMax(),
-                        options.logBytesMax(),
-                        options.electionsMax(),
-                        peers::liveness,
-                        scheduler::lingerNanos);
         return new Shared(
                 runtime,
                 setup.environment().runtime(),
-                scheduler,
+                new GroupScheduler(runtime),
                 link,
                 peers,
-                host,
+                new HostBudgets(options),
                 new Permits(options.electionsMax()),
                 new AtomicInteger());
     }

@@ -9,9 +9,6 @@ import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.node.hosting.Host;
-import io.balsa.raft.node.hosting.Hosting;
-import io.balsa.raft.node.hosting.MemberLogger;
 import io.balsa.raft.node.machine.CheckedStateMachine;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.options.NodeLimits;
@@ -50,7 +47,7 @@ public record RaftSetup<R>(
     /// @param snapshots the snapshots; closed with the member
     /// @param transport shared by all groups in the process
     /// @param random for election timeouts, and for numbers that must not repeat after a restart
-    /// @param hosting its share of its host
+    /// @param driver decides when its time passes, and what it may take of what it shares
     public record Environment(
             NodeRuntime runtime,
             LogStore store,
@@ -58,8 +55,8 @@ public record RaftSetup<R>(
             PeerTransport transport,
             RandomGenerator random,
             Observer observer,
-            Hosting hosting) {
-        /// The environment of the only member on a new host.
+            NodeDriver driver) {
+        /// The environment of a member that shares nothing.
         public Environment(
                 NodeRuntime runtime,
                 LogStore store,
@@ -67,18 +64,11 @@ public record RaftSetup<R>(
                 PeerTransport transport,
                 RandomGenerator random,
                 Observer observer) {
-            this(
-                    runtime,
-                    store,
-                    snapshots,
-                    transport,
-                    random,
-                    observer,
-                    new Hosting(Host.ofOneGroup(), new Hosting.Owner() {}));
+            this(runtime, store, snapshots, transport, random, observer, new StandaloneDriver());
         }
 
         private Environment on(NodeRuntime runtime) {
-            return new Environment(runtime, store, snapshots, transport, random, observer, hosting);
+            return new Environment(runtime, store, snapshots, transport, random, observer, driver);
         }
 
         private Environment checked() {
@@ -89,12 +79,12 @@ public record RaftSetup<R>(
                     transport,
                     random,
                     observer,
-                    hosting);
+                    driver);
         }
 
         /// The logger for events that an operator should see. With many groups, it names the group.
         public MemberLogger logger(Logger usual) {
-            return hosting.owner().logger(usual);
+            return driver.logger(usual);
         }
     }
 
@@ -164,7 +154,7 @@ public record RaftSetup<R>(
                         transport,
                         environment.random,
                         environment.observer,
-                        environment.hosting);
+                        environment.driver);
         return with(nodeLimits, options, snapshots, changed, machine);
     }
 

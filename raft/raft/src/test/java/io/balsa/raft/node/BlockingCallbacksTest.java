@@ -12,7 +12,6 @@ import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.ApplyMonitor;
-import io.balsa.raft.node.hosting.MemberLogger;
 import io.balsa.raft.node.loop.RestoredState;
 import io.balsa.raft.node.monitor.LogLines;
 import io.balsa.raft.node.options.NodeLimits;

@@ -11,6 +11,7 @@ import io.balsa.raft.StateMachines;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.host.HostSetup;
 import io.balsa.raft.host.HostSetup.HostDisk;
+import io.balsa.raft.host.ReplicaDriver;
 import io.balsa.raft.host.RunningHost;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.member.Node;
@@ -317,7 +318,8 @@ final class SimulatedHost implements FaultTarget {
                 return setup;
             }
             cluster.onReplicaStarts(group, setup.member(), setup.environment().store().recovery());
-            setup.environment().hosting().adjustLinger(SimulatedHost.this::lingerNanos);
+            ((ReplicaDriver) setup.environment().driver())
+                    .adjustLinger(SimulatedHost.this::lingerNanos);
             var checked = cluster.group(group);
             var log = checked.checker().groupLogs().of(setup.member());
             var durableBase = log.base();

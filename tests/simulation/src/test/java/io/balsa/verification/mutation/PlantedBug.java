@@ -27,6 +27,10 @@ record PlantedBug(String name, Path file, List<Change> changes) {
         return in("raft/raft/src/main/java/io/balsa/raft/node/loop", name, type, changes);
     }
 
+    static PlantedBug inHost(String name, String type, Change... changes) {
+        return in("raft/raft/src/main/java/io/balsa/raft/host", name, type, changes);
+    }
+
     /// @param file relative to the root of the repository
     static PlantedBug inFile(String name, String file, Change... changes) {
         return new PlantedBug(name, Path.of(file), List.of(changes));

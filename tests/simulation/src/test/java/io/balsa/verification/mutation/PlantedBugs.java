@@ -4,7 +4,7 @@ import static io.balsa.verification.mutation.BugSearch.in;
 import static io.balsa.verification.mutation.BugSearch.with;
 import static io.balsa.verification.mutation.PlantedBug.inCore;
 import static io.balsa.verification.mutation.PlantedBug.inFile;
-import static io.balsa.verification.mutation.PlantedBug.inNode;
+import static io.balsa.verification.mutation.PlantedBug.inHost;
 import static io.balsa.verification.mutation.PlantedBug.inService;
 import static io.balsa.verification.mutation.PlantedBug.inStore;
 
@@ -150,7 +150,7 @@ final class PlantedBugs {
                 new Case(
                         in(Simulator.HOSTS),
                         "Liveness",
-                        inNode(
+                        inHost(
                                 "a follower sleeps through the failure of its leader's host",
                                 "Quiescence",
                                 new Change("&& before.isLive(leader)", "&& !isQuiescent"))));

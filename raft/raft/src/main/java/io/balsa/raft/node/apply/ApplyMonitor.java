@@ -1,7 +1,7 @@
 package io.balsa.raft.node.apply;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.hosting.MemberLogger;
+import io.balsa.raft.node.MemberLogger;
 
 import org.jspecify.annotations.Nullable;
 

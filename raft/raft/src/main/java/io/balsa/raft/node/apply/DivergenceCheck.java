@@ -3,11 +3,11 @@ package io.balsa.raft.node.apply;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.node.DivergedException;
+import io.balsa.raft.node.MemberLogger;
+import io.balsa.raft.node.NodeDriver;
 import io.balsa.raft.node.PeerMessage.AppliedDigest;
 import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.hosting.Hosting;
-import io.balsa.raft.node.hosting.MemberLogger;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.monitor.CounterRecorder;
 
@@ -30,17 +30,17 @@ import java.util.concurrent.LinkedBlockingQueue;
 ///
 /// Runs on the apply lane only, except [#receive].
 public final class DivergenceCheck {
-    /// Members compare digests after being idle for this long, for each member on the host: with
+    /// Members compare digests after being idle for this long, for each member in the process: with
     /// many, a group may become idle after every command.
     static final long IDLE_NANOS = 200_000_000;
 
     private static final long IDLE_NANOS_MAX = 3_000_000_000L;
 
     /// The interval between further comparisons while idle: a message may have been lost, or a
-    /// member may have started. There are none on a host with pings, whose idle groups are silent.
+    /// member may have started. There are none if the driver watches the peers.
     static final long REPEAT_NANOS = 10_000_000_000L;
 
-    /// How many of their own digests the members of a host keep, for members that are behind.
+    /// How many of their own digests the members of a process keep, for members that are behind.
     private static final int KEPT_DIGESTS_MAX = 1_024;
 
     private static final int KEPT_DIGESTS_PER_MEMBER_MIN = 16;
@@ -56,7 +56,7 @@ public final class DivergenceCheck {
     private record Checkpoint(AppliedDigest own, SortedMap<MemberId, AppliedDigest> others) {}
 
     private final MemberId self;
-    private final Hosting hosting;
+    private final NodeDriver driver;
     private final MemberLogger log;
     private final PeerTransport.Link link;
     private final Applier<?> applier;
@@ -74,7 +74,7 @@ public final class DivergenceCheck {
             Applier<?> applier,
             CounterRecorder counterRecorder) {
         self = setup.member();
-        hosting = setup.environment().hosting();
+        driver = setup.environment().driver();
         log = setup.environment().logger(LOG);
         this.link = link;
         this.applier = applier;
@@ -106,10 +106,10 @@ public final class DivergenceCheck {
         var index = applier.appliedIndex();
         if (index != seenIndex || !applier.isIntact()) {
             seenIndex = index;
-            deadline = now + Math.min(IDLE_NANOS_MAX, hosting.members() * IDLE_NANOS);
+            deadline = now + Math.min(IDLE_NANOS_MAX, driver.members() * IDLE_NANOS);
         } else if (now >= deadline) {
             broadcast(applier.digest());
-            deadline = hosting.liveness().isLive(self) ? Long.MAX_VALUE : now + REPEAT_NANOS;
+            deadline = driver.watchesPeers() ? Long.MAX_VALUE : now + REPEAT_NANOS;
         }
         return deadline;
     }
@@ -119,7 +119,7 @@ public final class DivergenceCheck {
         if (known == null || !known.own().equals(own)) {
             checkpoints.put(own.lastIndex(), new Checkpoint(own, new TreeMap<>()));
             while (checkpoints.size()
-                    > Math.max(KEPT_DIGESTS_PER_MEMBER_MIN, KEPT_DIGESTS_MAX / hosting.members())) {
+                    > Math.max(KEPT_DIGESTS_PER_MEMBER_MIN, KEPT_DIGESTS_MAX / driver.members())) {
                 checkpoints.pollFirstEntry();
             }
         }

@@ -5,6 +5,7 @@ import io.balsa.raft.core.Rejection;
 import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
+import io.balsa.raft.node.limit.QueueBudget;
 
 /// Converts a [Rejection] or a [ChangeRejection] into the exception that the caller gets.
 public final class RejectionExceptions {
@@ -50,8 +51,7 @@ public final class RejectionExceptions {
     /// @param what what there are too many of, as in "commands waiting for a quorum"
     /// @param limit the name of the limit
     public static RaftException.Overloaded overloaded(String what, String limit, long value) {
-        return new RaftException.Overloaded(
-                limit, "too many %s (%s = %d); back off and retry".formatted(what, limit, value));
+        return new QueueBudget.Limit(what, limit, value).exceeded();
     }
 
     public static RaftException.NoLeader removed() {

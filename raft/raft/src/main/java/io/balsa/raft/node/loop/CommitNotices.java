@@ -65,7 +65,7 @@ final class CommitNotices implements PeerTransport.Link {
             case PeerMessage.Protocol(AppendEntries append, var unused) -> onAppend(to, append);
             case PeerMessage.Protocol(ReadIndex ignored, var unused) -> flush(to);
             case PeerMessage.ProposalAccepted accepted -> awaited.put(to, accepted.first().index());
-            case PeerMessage.Quiesce unused -> held.remove(to); // It implies the commit index.
+            case PeerMessage.Activity activity when activity.impliesCommit() -> held.remove(to);
             default -> {}
         }
         link.send(to, message);
@@ -102,11 +102,11 @@ final class CommitNotices implements PeerTransport.Link {
     /// Called at the end of the iteration that began at `now`. Sends the notices that are due.
     ///
     /// @param isMoreDue whether proposals are about to become entries
-    /// @param lingerNanos how long a busy host lets notices wait, even without a streak
-    void poll(long now, boolean isMoreDue, long lingerNanos) {
+    /// @param waitNanos how long notices may wait even without a streak
+    void poll(long now, boolean isMoreDue, long waitNanos) {
         countStreak(now);
-        var holdNanos = Math.max(HOLD_NANOS_MAX, lingerNanos);
-        var mayWait = streak >= STREAK_MIN || lingerNanos > 0;
+        var holdNanos = Math.max(HOLD_NANOS_MAX, waitNanos);
+        var mayWait = streak >= STREAK_MIN || waitNanos > 0;
         until = held.isEmpty() ? NEVER : Math.min(until, now + holdNanos);
         if (!held.isEmpty() && !isMoreDue && (!mayWait || now >= until)) {
             held.forEach(

@@ -2,7 +2,7 @@ package io.balsa.raft.node.loop;
 
 import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.hosting.MemberLogger;
+import io.balsa.raft.node.MemberLogger;
 
 import java.util.Locale;
 

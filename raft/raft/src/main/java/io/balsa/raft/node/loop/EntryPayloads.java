@@ -12,8 +12,6 @@ import io.balsa.raft.model.LogSlice;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.apply.Applier;
-import io.balsa.raft.node.hosting.Budget;
-import io.balsa.raft.node.hosting.Hosting;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.EntrySizeTable;
@@ -49,7 +47,6 @@ final class EntryPayloads {
     private long dispatchedIndex;
 
     private volatile long unwrittenBytes;
-    private long chargedBytes;
 
     /// @param link the link to other members
     /// @param bufferedBytesMax how much may wait for the disk while the leader is asked for more
@@ -221,20 +218,11 @@ final class EntryPayloads {
         cache.trim(dispatchedIndex, dispatchedIndex);
     }
 
-    /// Charges the log, the cache and `otherBytes` to the host, and shrinks the cache if its memory
-    /// is exhausted.
-    void charge(Hosting host, long otherBytes) {
-        host.chargeLog(sizes.entries(), sizes.bytes());
-        var memory = host.memory();
-        setCharge(memory, cache.bytes() + otherBytes);
-        if (memory.isExhausted()) {
-            shrinkCache();
-            setCharge(memory, cache.bytes() + otherBytes);
-        }
+    long cachedBytes() {
+        return cache.bytes();
     }
 
-    private void setCharge(Budget.Account memory, long bytes) {
-        memory.add(bytes - chargedBytes);
-        chargedBytes = bytes;
+    EntrySizeTable sizes() {
+        return sizes;
     }
 }

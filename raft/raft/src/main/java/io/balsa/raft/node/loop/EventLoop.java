@@ -1,7 +1,5 @@
 package io.balsa.raft.node.loop;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftState.ApplyState;
 import io.balsa.raft.core.Effect;
@@ -10,19 +8,19 @@ import io.balsa.raft.core.Event;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.core.Raft;
 import io.balsa.raft.core.RaftConfig;
+import io.balsa.raft.core.Rejection;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.model.FollowerProgress;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.node.NodeDriver;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.ApplyMonitor;
 import io.balsa.raft.node.apply.FutureCompleter;
-import io.balsa.raft.node.hosting.Hosting;
 import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.monitor.OperatorLog;
@@ -33,12 +31,12 @@ import io.balsa.raft.node.read.StatePublisher;
 import io.balsa.raft.node.runtime.FailFastRuntime;
 import io.balsa.raft.spi.Entry;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /// The event loop of one member: the shell around the protocol core. Each iteration drains a
 /// bounded batch from the [Inbox], steps the core with it, and executes the resulting effects, so a
@@ -50,6 +48,9 @@ import java.util.concurrent.CompletableFuture;
 /// [DiskWriter], reads of uncached entries to [LogReader], committed entries to [Applier],
 /// snapshots to their own lanes; their completions come back as inbox items. Futures are completed
 /// on other threads ([FutureCompleter]), so that no callback can stall the loop.
+///
+/// **The driver.** The loop does not decide when the core's time passes, nor what the member may
+/// take of its process. It calls the [NodeDriver.Hooks] at fixed points of each iteration.
 ///
 /// **Invariants.** The order within an iteration matters:
 ///
@@ -96,8 +97,9 @@ final class EventLoop<R> {
     private final ForwardedChanges forwardedChanges;
     private final RequestTimeouts timeouts;
     private final StatePublisher statePublisher;
-    private final Timers timers;
-    private final Linger linger;
+    private final NodeDriver.Hooks driver;
+    private final boolean measuresPeers;
+    private final LogShortening shortening;
     private final DiskMonitor diskMonitor;
     private final ApplyMonitor applyMonitor;
     private final SlowLeadership slowLeadership;
@@ -106,24 +108,14 @@ final class EventLoop<R> {
     private EntryId addressesEntry = EntryId.NONE;
     private boolean hasLeft;
 
-    private final Hosting host;
-
-    /// Membership changes that wait until a leader that was quiescent has heard from its followers.
+    /// Membership changes that the driver has deferred.
     private final List<Inbox.Item<R>> deferred = new ArrayList<>();
 
     /// What the core was last told of the state machine.
     private volatile ApplyState apply = ApplyState.APPLYING;
 
-    /// The snapshot that was requested to shorten the log.
-    private CompletableFuture<?> compaction = completedFuture(null);
-
-    private long compactAt = Long.MIN_VALUE;
-
     /// The last index of the latest snapshot that was received.
     private long receivedIndex;
-
-    /// When to update the host's memory budget. Applying frees memory without waking the loop.
-    private long chargeAt = Long.MAX_VALUE;
 
     /// The first term that this member has led since it started. A forwarded request of an earlier
     /// term may be a second copy of one that it executed before it restarted. A rejection would
@@ -157,7 +149,9 @@ final class EventLoop<R> {
                         setup.environment().random());
         var replies = new FutureCompleter(metrics.counterRecorder(), setup.environment().runtime());
         leaderWait = new LeaderWait<>(setup, raft, replies);
-        proposals = new PendingProposals<>(setup, raft, lanes, link, replies, leaderWait);
+        proposals =
+                new PendingProposals<>(
+                        setup, raft, lanes, link, replies, leaderWait, this::rejectProposal);
         reads = new PendingReads(lanes.applier(), replies);
         changes = new PendingChanges(setup.member(), raft, replies);
         forwardedChanges =
@@ -180,9 +174,12 @@ final class EventLoop<R> {
                 new DiskMonitor(
                         setup.member(), lanes.writer(), setup.timing().electionMinNanos(), logger);
         slowLeadership = new SlowLeadership(setup.timing(), raft, roundTrips, logger);
-        host = setup.environment().hosting();
-        linger = new Linger(host, setup.timing());
-        timers = Timers.of(setup, linger, raft, link, this::isIdle);
+        shortening = new LogShortening(setup.timing(), raft, lanes);
+        measuresPeers = !setup.environment().driver().watchesPeers();
+        if (!measuresPeers) {
+            metrics.ignoreLateHeartbeats();
+        }
+        driver = setup.environment().driver().attach(setup, new DriverControls());
     }
 
     /// Whether a small batch of proposals is waiting for more; the loop then wakes up shortly on
@@ -201,23 +198,22 @@ final class EventLoop<R> {
 
     /// Runs one iteration. Returns the time of the next one.
     long runIteration() {
-        linger.poll();
-        proposals.poll(linger.proposalNanos());
+        var pace = driver.pace();
+        proposals.poll(pace.proposalNanos());
         inbox.drain(ITERATION_ITEMS_MAX, taken::add);
         now =
                 setup.environment()
                         .runtime()
                         .now(); // Must follow the drain: docs/internals/lease-reads.md.
         pollApplier();
-        timers.pollLiveness(now, this::step);
+        driver.beforeItems(now);
         taken.addAll(deferred);
         deferred.clear();
         taken.forEach(this::take);
         taken.clear();
         pollDisk();
         handOverIfSlow();
-        compactIfLong();
-        timers.pollTimers(now, this::step);
+        driver.pollTimers(now);
         if (leaderWait.deadline(now) == now) {
             retryRequests();
         }
@@ -231,14 +227,16 @@ final class EventLoop<R> {
         log.endIteration(settledThrough(), raft.durableIndex());
         expireRequests();
         updateAddresses();
-        publish();
+        driver.afterEffects(now);
+        statePublisher.publish(now, pace.statusNanos(), apply, operatorLog);
+        driver.afterPublish(statePublisher.published());
         if (metrics.observesIterations()) {
             metrics.onIteration(
                     statePublisher.state(), new StageTimer.Batch(offeredAt, gatheredAt), now);
         }
         changes.completeAll();
-        link.poll(now, proposals.isGathering(), linger.commitNanos());
-        wakeApplier();
+        link.poll(now, proposals.isGathering(), pace.commitNanos());
+        wakeApplier(pace);
         applyMonitor.poll(now);
         return applyMonitor.isStalled() == (apply == ApplyState.STALLED) ? deadline() : now;
     }
@@ -249,10 +247,13 @@ final class EventLoop<R> {
         retry.reads().forEach(query -> reads.add(query, false));
     }
 
-    /// On a busy host, the apply lane learns of a leader's callers together with their commit.
-    private void wakeApplier() {
+    private @Nullable Rejection rejectProposal() {
+        return driver.rejectProposal();
+    }
+
+    private void wakeApplier(NodeDriver.Pace pace) {
         var applier = lanes.applier();
-        var callersWait = linger.isOn() && isLeader();
+        var callersWait = pace.proposalNanos() > 0 && isLeader();
         if (callersWait ? applier.hasWorkBesidesCallers() : applier.hasWork()) {
             applier.wake();
         }
@@ -297,71 +298,6 @@ final class EventLoop<R> {
         return apply != ApplyState.APPLYING || !lanes.applier().isIntact();
     }
 
-    /// When the logs of a host grow too long, those above their share are compacted at once,
-    /// without the usual retention. Entries that a follower is going to need stay until the log is
-    /// full.
-    private void compactIfLong() {
-        if (!host.isLogLong()) {
-            return;
-        }
-        var snapshotIndex = raft.snapshot().index();
-        if (raft.purged().index() < snapshotIndex && (host.isLogFull() || !isSendingSnapshot())) {
-            step(new Event.PurgeRequested(snapshotIndex));
-        } else if (compaction.isDone()
-                && now >= compactAt
-                && lanes.applier().appliedIndex() > snapshotIndex) {
-            compactAt =
-                    compaction.isCompletedExceptionally()
-                            ? now + setup.timing().electionMaxNanos()
-                            : now;
-            compaction = lanes.snapshots().take();
-        }
-    }
-
-    private boolean isSendingSnapshot() {
-        return raft.followers().values().stream()
-                .anyMatch(follower -> follower.phase() == FollowerProgress.Phase.SNAPSHOT);
-    }
-
-    private void publish() {
-        if (timers.endIteration(now)) {
-            statePublisher.refreshFollowers();
-            log.shrinkCache();
-            timeouts.dropCompleted();
-        }
-        var waitingBytes = proposals.waitingBytes();
-        log.charge(host, waitingBytes);
-        chargeAt = waitingBytes == 0 ? Long.MAX_VALUE : now + chargeIntervalNanos();
-        statePublisher.publish(now, linger.quietNanos(), apply, operatorLog);
-        host.owner().onIteration(statePublisher.published(), timers.isQuiescent());
-        if (linger.isSaturated() && !timers.isQuiescent() && needsNoAcknowledgement()) {
-            inbox.deferAcknowledgementsOf(raft.commitIndex());
-        }
-    }
-
-    private long chargeIntervalNanos() {
-        return host.memory().isExhausted() ? setup.timing().heartbeatNanos() : linger.quietNanos();
-    }
-
-    /// Whether a quorum has the whole log, and nothing waits for the remaining followers.
-    private boolean needsNoAcknowledgement() {
-        return isLeader()
-                && raft.commitIndex() == raft.lastEntry().index()
-                && changes.isEmpty()
-                && deferred.isEmpty()
-                && reads.isEmpty()
-                && !statePublisher.isFollowed();
-    }
-
-    private boolean isIdle() {
-        return proposals.isEmpty()
-                && reads.isEmpty()
-                && leaderWait.isEmpty()
-                && changes.isEmpty()
-                && deferred.isEmpty()
-                && lanes.writer().isIdle();
-    }
-
     /// A read has bypassed the loop, which must still enforce its timeout. Can be called on any
     /// thread.
     void onLocalRead() {
@@ -391,12 +327,12 @@ final class EventLoop<R> {
                 Math.min(
                         Math.min(statePublisher.deadline(), link.deadline()),
                         slowLeadership.deadline());
-        var watched = Math.min(Math.min(applyMonitor.deadline(), chargeAt), diskMonitor.deadline());
+        var watched = Math.min(applyMonitor.deadline(), diskMonitor.deadline());
         var others = Math.min(own, watched);
         var responses = Math.min(timeouts.deadline(), forwardedChanges.deadline());
         var retries = Math.min(proposals.deadline(), leaderWait.wakeAt(now));
         var requests = Math.min(retries, responses);
-        return Math.min(timers.deadline(now), Math.min(others, requests));
+        return Math.min(driver.deadline(now), Math.min(others, requests));
     }
 
     /// Fails requests that have timed out or can no longer complete.
@@ -439,7 +375,7 @@ final class EventLoop<R> {
     // ---- Events for the core ----
 
     private void step(Event offered) {
-        var event = timers.filter(offered, now);
+        var event = driver.filter(offered, now);
         if (event == null) {
             return;
         }
@@ -464,21 +400,12 @@ final class EventLoop<R> {
                                 PeerMessage.ChangeRequest ignored,
                                 var unusedBytes,
                                 var unusedIsCharged)) {
-            return timers.defersChange(now) && deferred.add(item);
+            return driver.defersChange(now) && deferred.add(item);
         }
-        // More entries would only queue for the disk, or stay in the log. The leader resends them.
         return item instanceof Inbox.Item.Receive<R> receive
                 && receive.bytes() > 0
                 && receive.message() instanceof PeerMessage.Protocol
-                && ((host.memory().isExhausted() && !lanes.writer().isIdle())
-                        || ((apply == ApplyState.STALLED || isRebuildingFromItsLog())
-                                && host.isLogFull()));
-    }
-
-    /// A state machine that has started ahead of the log needs the leader's entries instead.
-    private boolean isRebuildingFromItsLog() {
-        var applier = lanes.applier();
-        return !applier.isIntact() && applier.appliedIndex() <= raft.commitIndex();
+                && !driver.takesEntries();
     }
 
     private void dispatch(Inbox.Item<R> item) {
@@ -542,7 +469,7 @@ final class EventLoop<R> {
 
     private void start() {
         raft.start(now);
-        timers.start(this::step, metrics);
+        driver.start();
         if (setup.bootstrap() != null) {
             step(new Event.Bootstrapped(setup.bootstrap()));
         }
@@ -560,9 +487,7 @@ final class EventLoop<R> {
                     operatorLog.onImplausibleTerm(from, protocol.term(), raft.term(), now);
                 }
                 step(new Event.Received(from, protocol));
-                // A host with many groups measures for all of them.
-                if (protocol instanceof Message.HeartbeatResponse response
-                        && timers instanceof Timers.CoreTimer) {
+                if (protocol instanceof Message.HeartbeatResponse response && measuresPeers) {
                     slowLeadership.onResponse(response, now);
                 }
                 if (raft.term() == protocol.term() && from.equals(raft.leader())) {
@@ -582,7 +507,7 @@ final class EventLoop<R> {
                     forwardedChanges.onResponse(from, response, now);
             case PeerMessage.Transfer unused -> {}
             case PeerMessage.AppliedDigest unused -> {} // Routed to other lanes.
-            case PeerMessage.Activity activity -> timers.receive(from, activity, now, this::step);
+            case PeerMessage.Activity activity -> driver.receive(from, activity, now);
             case PeerMessage.Echo echo -> slowLeadership.receive(from, echo, now);
             case PeerMessage.Application unused -> {}
             case PeerMessage.Routed unused -> {}
@@ -633,23 +558,10 @@ final class EventLoop<R> {
     }
 
     private void persist(Effect.Persist persist) {
-        if (linger.isOn() && awaitsPeer(persist)) {
+        if (driver.defersCompletion(persist)) {
             inbox.deferPersisted();
         }
         log.persist(persist);
-    }
-
-    /// Whether nothing follows from this write until another member sends a message: an
-    /// acknowledgement to a leader, or the commit index to a follower. One iteration can then
-    /// handle both.
-    private boolean awaitsPeer(Effect.Persist persist) {
-        var change = persist.log();
-        return change != null
-                && persist.ballot() == null
-                && persist.snapshot() == null
-                && change.entries().previous().index() == raft.durableIndex()
-                && raft.commitIndex() <= raft.durableIndex()
-                && !(isLeader() && raft.membership().isQuorum(List.of(setup.member())));
     }
 
     private boolean isLeader() {
@@ -682,7 +594,97 @@ final class EventLoop<R> {
 
     /// Tells the other members and the listeners. Only call this after the lane has stopped.
     void onStopped() {
-        timers.close();
+        driver.close();
         statePublisher.publishStop();
+    }
+
+    private final class DriverControls implements NodeDriver.Controls {
+        @Override
+        public Raft core() {
+            return raft;
+        }
+
+        @Override
+        public void step(Event event) {
+            EventLoop.this.step(event);
+        }
+
+        @Override
+        public void send(MemberId to, PeerMessage message) {
+            link.send(to, message);
+        }
+
+        @Override
+        public boolean isIdle() {
+            return proposals.isEmpty()
+                    && reads.isEmpty()
+                    && leaderWait.isEmpty()
+                    && changes.isEmpty()
+                    && deferred.isEmpty()
+                    && !isWriting();
+        }
+
+        @Override
+        public boolean isWriting() {
+            return !lanes.writer().isIdle();
+        }
+
+        /// A state machine that has started ahead of the log needs the leader's entries.
+        @Override
+        public boolean isApplyBlocked() {
+            var applier = lanes.applier();
+            return apply == ApplyState.STALLED
+                    || (!applier.isIntact() && applier.appliedIndex() <= raft.commitIndex());
+        }
+
+        @Override
+        public boolean awaitsFollowers() {
+            return !changes.isEmpty()
+                    || !deferred.isEmpty()
+                    || !reads.isEmpty()
+                    || statePublisher.isFollowed();
+        }
+
+        @Override
+        public void deferAcknowledgementsOf(long index) {
+            inbox.deferAcknowledgementsOf(index);
+        }
+
+        @Override
+        public long logEntries() {
+            return log.sizes().entries();
+        }
+
+        @Override
+        public long logBytes() {
+            return log.sizes().bytes();
+        }
+
+        @Override
+        public void shortenLog(boolean isUrgent) {
+            shortening.advance(now, isUrgent, this::step);
+        }
+
+        @Override
+        public long cachedBytes() {
+            return log.cachedBytes();
+        }
+
+        @Override
+        public long waitingBytes() {
+            return proposals.waitingBytes();
+        }
+
+        @Override
+        public void shrinkCache() {
+            log.shrinkCache();
+        }
+
+        @Override
+        public void prepareForPause() {
+            statePublisher.refreshFollowers();
+            log.shrinkCache();
+            timeouts.dropCompleted();
+        }
     }
 }

@@ -6,9 +6,10 @@ import io.balsa.raft.core.Message;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.node.NodeDriver;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.apply.PendingRequest;
-import io.balsa.raft.node.hosting.Budget;
+import io.balsa.raft.node.limit.QueueBudget;
 import io.balsa.raft.node.metrics.EntryStage;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.options.NodeLimits;
@@ -57,7 +58,7 @@ public final class Inbox<R> {
 
         /// A peer message.
         ///
-        /// @param isCharged whether it counts towards the host's memory budget
+        /// @param isCharged whether the driver was told of its bytes
         record Receive<R>(MemberId from, PeerMessage message, long bytes, boolean isCharged)
                 implements Item<R> {}
 
@@ -103,7 +104,7 @@ public final class Inbox<R> {
     private final NodeMetrics metrics;
     private final BooleanSupplier suppressesWakeUps;
     private final Runnable wake;
-    private final Budget.Account memory;
+    private final NodeDriver driver;
     private boolean isCutShort;
     private volatile boolean defersPersisted;
 
@@ -116,14 +117,14 @@ public final class Inbox<R> {
     /// @param suppressesWakeUps whether a batch is being collected, so that a single proposal need
     ///   not wake the loop
     /// @param wake wakes the event loop
-    /// @param memory the member's account with its host
+    /// @param driver limits the payloads further, and is told of them
     Inbox(
             NodeLimits limits,
             NodeMetrics metrics,
             BooleanSupplier suppressesWakeUps,
             Runnable wake,
-            Budget.Account memory) {
-        this.memory = memory;
+            NodeDriver driver) {
+        this.driver = driver;
         this.metrics = metrics;
         this.suppressesWakeUps = suppressesWakeUps;
         this.wake = wake;
@@ -144,13 +145,12 @@ public final class Inbox<R> {
     /// Adds a proposal, a read or another request, or returns the limit that it exceeds.
     public QueueBudget.@Nullable Limit offer(Item<R> request) {
         var bytes = bytes(request);
-        if (bytes > 0 && memory.isExhausted()) {
-            return new QueueBudget.Limit(
-                    "bytes of commands on this host", "memoryBytesMax", memory.bytesMax());
-        }
-        var limit = requests.add(itemCount(request), bytes);
+        var limit = bytes > 0 ? driver.reachedLimit() : null;
         if (limit == null) {
-            memory.add(bytes);
+            limit = requests.add(itemCount(request), bytes);
+        }
+        if (limit == null) {
+            driver.onQueued(bytes);
             requestItems.add(timed(request));
             if (!(request instanceof Item.Propose<R>) || !suppressesWakeUps.getAsBoolean()) {
                 wake.run();
@@ -169,18 +169,18 @@ public final class Inbox<R> {
 
     /// Adds a peer message. Returns false if the queue is full.
     ///
-    /// Only a backlog is subject to the host's budget. The first payload is always accepted,
+    /// Only a backlog is subject to the driver's limit. The first payload is always accepted,
     /// because the group may need it to complete the commands that hold its memory.
     boolean offerMessage(MemberId from, PeerMessage message) {
         var bytes = message.bytes();
-        var account = bytes > 0 && messages.bytes() > 0 ? memory : null;
-        if ((account != null && account.isExhausted()) || messages.add(1, bytes) != null) {
+        var isCharged = bytes > 0 && messages.bytes() > 0;
+        if ((isCharged && driver.reachedLimit() != null) || messages.add(1, bytes) != null) {
             return false;
         }
-        if (account != null) {
-            account.add(bytes);
+        if (isCharged) {
+            driver.onQueued(bytes);
         }
-        items.add(new Item.Receive<>(from, message, bytes, account != null));
+        items.add(new Item.Receive<>(from, message, bytes, isCharged));
         if (!isDeferred(message)) {
             wake.run();
         }
@@ -279,7 +279,7 @@ public final class Inbox<R> {
             if (item instanceof Item.Receive<R> receive) {
                 messages.remove(1, receive.bytes());
                 if (receive.isCharged()) {
-                    memory.add(-receive.bytes());
+                    driver.onQueued(-receive.bytes());
                 }
             } else {
                 count += itemCount(item);
@@ -289,7 +289,7 @@ public final class Inbox<R> {
         }
         if (count > 0) {
             requests.remove(count, bytes);
-            memory.add(-bytes);
+            driver.onQueued(-bytes);
         }
         return taken == limit && !queue.isEmpty();
     }

@@ -9,6 +9,7 @@ import io.balsa.raft.node.apply.PendingRequest;
 import io.balsa.raft.node.apply.PendingRequest.Command;
 import io.balsa.raft.node.apply.PendingRequest.Read;
 import io.balsa.raft.node.apply.RejectionExceptions;
+import io.balsa.raft.node.limit.QueueBudget;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -125,8 +126,8 @@ final class LeaderWait<R> {
         return raft.leader() != null && raft.term() != retriedTerm ? now : Math.max(now, retryAt);
     }
 
-    /// When the loop must wake for that. Without a leader there is nothing to retry, and on a host
-    /// thousands of groups may wait at once.
+    /// When the loop must wake for that. Without a leader there is nothing to retry, and thousands
+    /// of groups may wait at once.
     long wakeAt(long now) {
         return !isEmpty() && canRetry() ? deadline(now) : Long.MAX_VALUE;
     }

@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Proposed commands, until their log position is known: those of local callers, those forwarded to
 /// the leader, and those that other members forwarded here. Runs on the event loop only, unless
@@ -42,8 +43,8 @@ import java.util.function.Function;
 final class PendingProposals<R> {
     private static final long NEVER = Long.MAX_VALUE;
 
-    /// The size of the deduplication window for each member's proposals, divided among a host's
-    /// groups.
+    /// The size of the deduplication window for each member's proposals, divided among the groups
+    /// of a process.
     private static final int REMEMBERED_MAX = 16_384;
 
     private static final int REMEMBERED_PER_GROUP_MIN = 64;
@@ -61,6 +62,7 @@ final class PendingProposals<R> {
     private final Applier<R> applier;
     private final FutureCompleter replies;
     private final LeaderWait<R> leaderWait;
+    private final Supplier<@Nullable Rejection> admission;
     private final ProposalBatcher batcher;
     private final PendingBytes unapplied = new PendingBytes();
 
@@ -121,13 +123,16 @@ final class PendingProposals<R> {
     }
 
     /// @param link the link to other members
+    /// @param admission why no proposal may be taken now; null if it may
     PendingProposals(
             RaftSetup<R> setup,
             Raft raft,
             Lanes<R> lanes,
             PeerTransport.Link link,
             FutureCompleter replies,
-            LeaderWait<R> leaderWait) {
+            LeaderWait<R> leaderWait,
+            Supplier<@Nullable Rejection> admission) {
+        this.admission = admission;
         this.leaderWait = leaderWait;
         this.setup = setup;
         this.raft = raft;
@@ -173,8 +178,8 @@ final class PendingProposals<R> {
     }
 
     /// Prepares an iteration, before the loop drains new proposals.
-    void poll(long lingerNanos) {
-        batcher.poll(lingerNanos);
+    void poll(long waitNanosMin) {
+        batcher.poll(waitNanosMin);
     }
 
     /// The time of the next check.
@@ -266,7 +271,7 @@ final class PendingProposals<R> {
         var windowSize =
                 Math.max(
                         REMEMBERED_PER_GROUP_MIN,
-                        REMEMBERED_MAX / setup.environment().hosting().members());
+                        REMEMBERED_MAX / setup.environment().driver().members());
         while (known.size() > windowSize) {
             var oldest = known.iterator().next();
             known.remove(oldest);
@@ -335,22 +340,22 @@ final class PendingProposals<R> {
                 core);
     }
 
-    /// Rejects new commands if the state machine is far behind, the host is short of memory or log
-    /// space, or this member was removed.
+    /// Rejects new commands if the state machine is far behind, this member was removed, or
+    /// `admission` says so.
     private void submit(Event.Proposed proposed, Consumer<Event> core) {
         var limit = setup.nodeLimits().unappliedBytesMax();
-        var host = setup.environment().hosting();
         if (EventLoop.isRemoved(raft)) {
             onRemoved(proposed.proposal());
-        } else if (unapplied.bytes(applier.appliedIndex()) > limit) {
-            onReject(proposed.proposal(), new Rejection.TooManyUnapplied(limit));
-        } else if (host.memory().isExhausted()) {
-            var budget = host.memory().bytesMax();
-            onReject(proposed.proposal(), new Rejection.TooManyUncommittedBytes(budget));
-        } else if (host.isLogFull()) {
-            onReject(proposed.proposal(), new Rejection.LogFull());
-        } else {
+            return;
+        }
+        var rejection =
+                unapplied.bytes(applier.appliedIndex()) > limit
+                        ? new Rejection.TooManyUnapplied(limit)
+                        : admission.get();
+        if (rejection == null) {
             core.accept(proposed);
+        } else {
+            onReject(proposed.proposal(), rejection);
         }
     }
 

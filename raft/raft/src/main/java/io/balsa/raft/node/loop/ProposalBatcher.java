@@ -41,7 +41,7 @@ final class ProposalBatcher {
     private long idleSince;
     private boolean isDiskBusy;
     private long commandsInFlight;
-    private long lingerNanos;
+    private long waitNanosMin;
 
     ProposalBatcher(Raft raft, Limits limits, DiskWriter writer, Applier<?> applier) {
         this.raft = raft;
@@ -69,9 +69,9 @@ final class ProposalBatcher {
     /// Checks which batches are in flight. Called before the loop drains new proposals, so that
     /// they include those of callers whose previous command just completed.
     ///
-    /// @param lingerNanos how long a busy host lets proposals wait for a batch in flight
-    void poll(long lingerNanos) {
-        this.lingerNanos = lingerNanos;
+    /// @param waitNanosMin how long proposals wait for a batch in flight, at least
+    void poll(long waitNanosMin) {
+        this.waitNanosMin = waitNanosMin;
         isDiskBusy = !writer.isIdle();
         commandsInFlight = pending();
     }
@@ -111,7 +111,7 @@ final class ProposalBatcher {
 
     private long busyNanos(long bytes) {
         var nanos = NANOS_PER_COMMAND * commandsInFlight + NANOS_PER_BYTE * bytes;
-        return Math.max(lingerNanos, Math.min(nanos, BUSY_NANOS_MAX));
+        return Math.max(waitNanosMin, Math.min(nanos, BUSY_NANOS_MAX));
     }
 
     /// Followers' disks are probably busy while this one is, and callers whose commands are just

@@ -8,6 +8,7 @@ import io.balsa.raft.RequestId;
 import io.balsa.raft.RequestOptions;
 import io.balsa.raft.node.apply.PendingRequest;
 import io.balsa.raft.node.apply.PendingRequest.Command;
+import io.balsa.raft.node.limit.QueueBudget;
 import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.monitor.CounterRecorder;
@@ -66,7 +67,7 @@ public final class RequestAdmission<R> {
         var first = options.requestId().orElse(null);
         if (first != null) {
             var id = new RequestId(first.session(), first.serial() + position, first.seenIndex());
-            var shareBytes = runningMember.setup().environment().hosting().shareBytes();
+            var shareBytes = runningMember.setup().environment().driver().shareBytes();
             return machine.envelope(given, id, shareBytes).asReadOnlyBuffer();
         }
         var command = machine.envelope(given, null, 0);

@@ -80,8 +80,13 @@ public final class RunningMember<R> {
                         setup.timing(),
                         environment.runtime()::now,
                         environment.observer());
-        var memory = environment.hosting().memory();
-        inbox = new Inbox<>(setup.nodeLimits(), metrics, this::isGathering, this::wakeLoop, memory);
+        inbox =
+                new Inbox<>(
+                        setup.nodeLimits(),
+                        metrics,
+                        this::isGathering,
+                        this::wakeLoop,
+                        environment.driver());
         var resumed = machine.runsAhead() ? RestoredState.resumable(environment, applied) : applied;
         var restoredState = RestoredState.of(setup, resumed);
         var link =
@@ -362,7 +367,7 @@ public final class RunningMember<R> {
         if (hasWritten) {
             closeStore();
         }
-        setup.environment().hosting().close();
+        setup.environment().driver().close();
         resources.close();
     }
 

@@ -42,7 +42,7 @@ public final class NodeMetrics {
         this.observer = observer;
     }
 
-    /// On a host, heartbeats have no fixed interval.
+    /// For a member whose driver sends the heartbeats, at no fixed interval.
     public void ignoreLateHeartbeats() {
         heartbeatGapNanosMax = Long.MAX_VALUE;
     }

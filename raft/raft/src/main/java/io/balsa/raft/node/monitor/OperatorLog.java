@@ -12,7 +12,7 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.hosting.MemberLogger;
+import io.balsa.raft.node.MemberLogger;
 
 import java.util.Map;
 import java.util.Objects;

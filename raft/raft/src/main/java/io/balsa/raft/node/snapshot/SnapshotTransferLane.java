@@ -52,11 +52,10 @@ public final class SnapshotTransferLane {
         runtime = environment.runtime();
         lane = runtime.lane("transfer", this::run);
         var observer = environment.observer();
-        var host = environment.hosting();
         this.link = link;
         this.term = term;
         var limits = source.limits();
-        var shared = host.transfers(limits);
+        var shared = environment.driver().transfers(limits);
         sender = new SnapshotSender(source, link, shared.rate(), report, observer);
         sender.share(shared.permits().permit(lane::wake));
         blocks = new BlockReads(link, limits.chunkTimeoutNanos());

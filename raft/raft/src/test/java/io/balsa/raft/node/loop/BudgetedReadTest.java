@@ -3,6 +3,7 @@ package io.balsa.raft.node.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Named.named;
 
+import io.balsa.raft.node.limit.QueueBudget;
 import io.balsa.raft.node.loop.RequestAdmission.BudgetedRead;
 
 import org.junit.jupiter.api.Named;

@@ -131,7 +131,7 @@ class CommitNoticesTest {
     }
 
     @Test
-    void waitsWithoutAStreakForAsLongAsABusyHostLingers() {
+    void waitsWithoutAStreakForAsLongAsThePaceAllows() {
         var linger = 10 * HOLD_NANOS;
         notices.send(TWO, committed(5));
         notices.poll(now, false, linger);

@@ -12,7 +12,7 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.ManualRuntime;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerTransport;
-import io.balsa.raft.node.hosting.Budget;
+import io.balsa.raft.node.StandaloneDriver;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.options.NodeLimits;
@@ -38,12 +38,7 @@ class DiskWriterTest {
             new NodeMetrics(SELF, new Timing(1, 2, 3), () -> 0, Observer.NONE);
     private final List<Said> said = new ArrayList<>();
     private final Inbox<Integer> inbox =
-            new Inbox<>(
-                    NodeLimits.DEFAULT,
-                    metrics,
-                    () -> false,
-                    () -> {},
-                    new Budget(Long.MAX_VALUE).openAccount());
+            new Inbox<>(NodeLimits.DEFAULT, metrics, () -> false, () -> {}, new StandaloneDriver());
     private final List<Throwable> failures = new ArrayList<>();
     private final DiskWriter writer =
             new DiskWriter(

@@ -17,7 +17,7 @@ import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.node.LocalGroup;
-import io.balsa.raft.node.hosting.MemberLogger;
+import io.balsa.raft.node.MemberLogger;
 
 import org.junit.jupiter.api.Test;
 

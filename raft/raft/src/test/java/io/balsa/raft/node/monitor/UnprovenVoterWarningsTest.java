@@ -9,7 +9,7 @@ import io.balsa.raft.model.FollowerProgress.Phase;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.node.LocalGroup;
-import io.balsa.raft.node.hosting.MemberLogger;
+import io.balsa.raft.node.MemberLogger;
 import io.balsa.raft.node.monitor.OperatorLog.UnprovenVoterWarnings;
 
 import org.junit.jupiter.api.Test;

@@ -16,7 +16,7 @@ import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerMessage.Block;
 import io.balsa.raft.node.PeerMessage.BlockRequest;
 import io.balsa.raft.node.PeerTransport;
-import io.balsa.raft.node.hosting.RateLimiter;
+import io.balsa.raft.node.limit.RateLimiter;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
 import io.balsa.raft.spi.StateFiles;

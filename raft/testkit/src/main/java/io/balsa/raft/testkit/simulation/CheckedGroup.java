@@ -125,7 +125,7 @@ public final class CheckedGroup {
                         given.transport(),
                         given.random(),
                         new ObservedMember(member, checker, coverage, onTurn, registers::digest),
-                        given.hosting());
+                        given.driver());
         return new RaftSetup<>(
                 member,
                 setup.group(),

@@ -14,9 +14,9 @@ import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.StandaloneDriver;
 import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.PendingRequest;
-import io.balsa.raft.node.hosting.Budget;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.options.NodeLimits;
@@ -52,7 +52,7 @@ public final class LaneRaces {
                     metrics,
                     () -> false,
                     () -> wakeLoop.get().run(),
-                    new Budget(Long.MAX_VALUE).openAccount());
+                    new StandaloneDriver());
 
     /// The loop takes every request.
     public void inbox() {

@@ -1,4 +1,4 @@
-package io.balsa.raft.node.hosting;
+package io.balsa.raft.node;
 
 import io.balsa.raft.model.GroupId;
 

@@ -1,7 +1,6 @@
-package io.balsa.raft.node.loop;
+package io.balsa.raft.node.limit;
 
 import io.balsa.raft.RaftException;
-import io.balsa.raft.node.apply.RejectionExceptions;
 import io.balsa.raft.node.options.NodeLimits;
 
 import org.jspecify.annotations.Nullable;
@@ -23,7 +22,8 @@ public final class QueueBudget {
     /// @param of what is limited, as in "queued requests"
     public record Limit(String of, String name, long value) {
         public RaftException.Overloaded exceeded() {
-            return RejectionExceptions.overloaded(of, name, value);
+            return new RaftException.Overloaded(
+                    name, "too many %s (%s = %d); back off and retry".formatted(of, name, value));
         }
     }
 
@@ -38,7 +38,7 @@ public final class QueueBudget {
     /// For as many requests as fit into a member's inbox.
     ///
     /// @param of what they are, as in "queued requests"
-    static QueueBudget ofRequests(String of, NodeLimits limits) {
+    public static QueueBudget ofRequests(String of, NodeLimits limits) {
         return new QueueBudget(
                 new Limit(of, "inboxRequestsMax", limits.inboxRequestsMax()),
                 new Limit("bytes of " + of, "inboxRequestBytesMax", limits.inboxRequestBytesMax()));
@@ -63,7 +63,7 @@ public final class QueueBudget {
         return exceeded;
     }
 
-    long bytes() {
+    public long bytes() {
         return packed.get() & BYTES_MASK;
     }
 

@@ -1,7 +1,7 @@
-package io.balsa.raft.node.loop;
+package io.balsa.raft.host;
 
 import io.balsa.raft.core.Timing;
-import io.balsa.raft.node.hosting.Hosting;
+import io.balsa.raft.node.NodeDriver;
 
 /// How long a member's work may wait in this iteration because its host is busy: see
 /// docs/internals/quiescence.md. Runs on the event loop only.
@@ -9,18 +9,26 @@ import io.balsa.raft.node.hosting.Hosting;
 /// A host whose linger has reached its limit is *saturated*. Its groups get their turns so rarely
 /// that they would look idle between any two writes.
 final class Linger {
-    private final Hosting host;
     private final Timing timing;
     private long nanos;
+    private NodeDriver.Pace pace;
 
-    Linger(Hosting host, Timing timing) {
-        this.host = host;
+    Linger(Timing timing) {
         this.timing = timing;
+        pace = new NodeDriver.Pace(0, 0, timing.heartbeatNanos());
     }
 
-    /// Call this at the beginning of each iteration.
-    void poll() {
-        nanos = Math.min(host.lingerNanos(), nanosMax());
+    /// Call this at the beginning of each iteration, with what the host's load suggests.
+    void set(long suggestedNanos) {
+        var next = Math.min(suggestedNanos, nanosMax());
+        if (next != nanos) {
+            nanos = next;
+            pace = new NodeDriver.Pace(nanos, commitNanos(), quietNanos());
+        }
+    }
+
+    NodeDriver.Pace pace() {
+        return pace;
     }
 
     private long nanosMax() {
@@ -35,14 +43,9 @@ final class Linger {
         return isOn() && nanos == nanosMax();
     }
 
-    /// How long proposals wait for their group's batch in flight.
-    long proposalNanos() {
-        return nanos;
-    }
-
     /// How long the commit index waits for the next entries. On a saturated host, it also waits for
     /// the request to become quiescent.
-    long commitNanos() {
+    private long commitNanos() {
         return isSaturated() ? quietNanos() + nanos : nanos;
     }
 

@@ -1,17 +1,17 @@
-package io.balsa.raft.node.loop;
+package io.balsa.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.ManualClockGroup;
-import io.balsa.raft.node.loop.Timers.CoreTimer;
+import io.balsa.raft.node.StandaloneDriver.CoreTimer;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
+import java.util.List;
 
 /// Checks that a member that was itself paused does not consider its peers unresponsive.
 class CoreTimerTest {
@@ -19,13 +19,14 @@ class CoreTimerTest {
     private static final Event SHOW = new Event.HeartbeatRequested();
 
     private long coreDeadline;
+    private final List<Event> events = new ArrayList<>();
     private final CoreTimer timer =
-            new CoreTimer(new Timing(100, 1_000, 2_000), () -> coreDeadline);
+            new CoreTimer(new Timing(100, 1_000, 2_000), () -> coreDeadline, events::add);
 
     private @Nullable Event poll(long deadline, long now) {
         coreDeadline = deadline;
-        var events = new ArrayList<Event>();
-        timer.pollTimers(now, events::add);
+        events.clear();
+        timer.pollTimers(now);
         return events.isEmpty() ? null : events.getFirst();
     }
 

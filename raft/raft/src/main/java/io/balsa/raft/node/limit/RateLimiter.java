@@ -1,4 +1,4 @@
-package io.balsa.raft.node.hosting;
+package io.balsa.raft.node.limit;
 
 /// A token bucket that limits bytes per second. Thread-safe.
 public final class RateLimiter {

@@ -1,4 +1,4 @@
-package io.balsa.raft.node.hosting;
+package io.balsa.raft.node.limit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.balsa.raft.node.loop;
+package io.balsa.raft.host;
 
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.Message;
@@ -9,18 +9,12 @@ import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.FollowerProgress;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.NodeDriver;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.hosting.Hosting;
-import io.balsa.raft.node.hosting.Liveness;
-import io.balsa.raft.node.hosting.Permits;
-import io.balsa.raft.node.monitor.NodeMetrics;
+import io.balsa.raft.node.limit.Permits;
 
 import org.jspecify.annotations.Nullable;
-
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /// The timers of a member whose host pings the others. The liveness of hosts takes the place of
 /// most heartbeats, and of all of them while the group is idle. Runs on the event loop only.
@@ -46,23 +40,22 @@ import java.util.function.Consumer;
 /// once, their messages would queue for longer than the election timeout, and none would finish. So
 /// a member without a leader campaigns only with a permit, and only if a quorum of hosts is live.
 /// One whose campaigns keep failing waits in a separate, slower queue, where it delays no failover.
-final class Quiescence implements Timers {
+final class Quiescence {
     private static final long NEVER = Long.MAX_VALUE;
     private static final long LONG_AGO = Long.MIN_VALUE;
 
     /// How long members on live hosts may be silent, in maximum election timeouts.
     private static final int SILENT_ELECTIONS_MAX = 3;
 
-    /// After this many failed campaigns in a row, a member needs a [Hosting#retryPermit].
+    /// After this many failed campaigns in a row, a member needs a [ReplicaDriver#retryPermit].
     private static final int FAILED_CAMPAIGNS_MAX = 3;
 
     private final MemberId self;
     private final Timing timing;
-    private final Hosting host;
+    private final ReplicaDriver driver;
     private final Linger linger;
     private final Raft raft;
-    private final PeerTransport.Link link;
-    private final BooleanSupplier isIdle;
+    private final NodeDriver.Controls loop;
 
     private Liveness liveness;
     private boolean isQuiescent;
@@ -102,47 +95,36 @@ final class Quiescence implements Timers {
     /// The leader's request in this iteration, unless an event has overtaken it.
     private PeerMessage.@Nullable Quiesce requested;
 
-    /// @param isIdle whether no request and no write is pending on this member
-    Quiescence(
-            RaftSetup<?> setup,
-            Linger linger,
-            Raft raft,
-            PeerTransport.Link link,
-            BooleanSupplier isIdle) {
+    Quiescence(RaftSetup<?> setup, ReplicaDriver driver, Linger linger, NodeDriver.Controls loop) {
         self = setup.member();
         timing = setup.timing();
-        host = setup.environment().hosting();
+        this.driver = driver;
         this.linger = linger;
-        this.raft = raft;
-        this.link = link;
-        this.isIdle = isIdle;
-        liveness = host.liveness();
+        this.loop = loop;
+        raft = loop.core();
+        liveness = driver.liveness();
         activeAt = setup.environment().runtime().now();
         confirmAfter = activeAt;
     }
 
-    @Override
-    public boolean isQuiescent() {
+    boolean isQuiescent() {
         return isQuiescent;
     }
 
     /// Takes the heartbeats over from the core.
-    @Override
-    public void start(Consumer<Event> core, NodeMetrics metrics) {
-        core.accept(new Event.SwitchesSet(Switches.ON));
-        metrics.ignoreLateHeartbeats();
+    void start() {
+        loop.step(new Event.SwitchesSet(Switches.ON));
     }
 
     // ---- Waking ----
 
     /// Reacts to hosts that have failed or returned. Call it before the messages of an iteration.
     @SuppressWarnings("ReferenceEquality") // Each change has a new instance.
-    @Override
-    public void pollLiveness(long now, Consumer<Event> core) {
+    void pollLiveness(long now) {
         var before = liveness;
-        liveness = host.liveness();
+        liveness = driver.liveness();
         if (liveness != before) {
-            onLivenessChanged(before, now, core);
+            onLivenessChanged(before, now);
         }
         if (mustContactFollowers && acquirePermit(now)) {
             wake(now);
@@ -150,14 +132,14 @@ final class Quiescence implements Timers {
         }
     }
 
-    private void onLivenessChanged(Liveness before, long now, Consumer<Event> core) {
+    private void onLivenessChanged(Liveness before, long now) {
         var leader = raft.leader();
         confirmAfter = now;
         if (!isLeader()) {
             if (leader != null
                     && before.isLive(leader)
                     && before.session(leader) != liveness.session(leader)) {
-                core.accept(new Event.Disconnected(leader));
+                loop.step(new Event.Disconnected(leader));
             }
         } else if (!isQuorumLive()) {
             wake(now);
@@ -171,31 +153,28 @@ final class Quiescence implements Timers {
     }
 
     /// Handles a message of this protocol.
-    @Override
-    public void receive(
-            MemberId from, PeerMessage.Activity message, long now, Consumer<Event> core) {
+    void receive(MemberId from, PeerMessage.Activity message, long now) {
         var isFromLeader = from.equals(raft.leader());
         switch (message) {
             case PeerMessage.Quiesce request when isFromLeader && request.term() == raft.term() -> {
                 var commit = new Message.CommitNotice(request.term(), request.lastIndex());
-                core.accept(new Event.Received(from, commit));
+                loop.step(new Event.Received(from, commit));
                 requested = request;
             }
-            case PeerMessage.Quiesce unused -> link.send(from, new PeerMessage.Wake());
+            case PeerMessage.Quiesce unused -> loop.send(from, new PeerMessage.Wake());
             case PeerMessage.Wake unused when isLeader() -> {
                 wake(now);
                 confirmAfter = now;
             }
-            case PeerMessage.Wake unused -> link.send(from, new PeerMessage.Resign());
+            case PeerMessage.Wake unused -> loop.send(from, new PeerMessage.Resign());
             case PeerMessage.Resign unused when isFromLeader ->
-                    core.accept(new Event.Disconnected(from));
+                    loop.step(new Event.Disconnected(from));
             case PeerMessage.Resign unused -> {}
         }
     }
 
     /// What the core must process for `event`; null for nothing. Wakes the member if necessary.
-    @Override
-    public @Nullable Event filter(Event event, long now) {
+    @Nullable Event filter(Event event, long now) {
         if (isQuiescent && !isNews(event)) {
             return null;
         }
@@ -265,8 +244,7 @@ final class Quiescence implements Timers {
 
     /// Wakes the member for a membership change. Returns whether that has to wait, because it
     /// depends on which followers are responsive, and this leader does not know that yet.
-    @Override
-    public boolean defersChange(long now) {
+    boolean defersChange(long now) {
         if (isQuiescent) {
             wake(now);
             heartbeatAt = LONG_AGO;
@@ -282,8 +260,7 @@ final class Quiescence implements Timers {
     // ---- Timers ----
 
     /// Passes what is due at time `now` to the core, after all messages were processed.
-    @Override
-    public void pollTimers(long now, Consumer<Event> core) {
+    void pollTimers(long now) {
         noteLeadership(now);
         isElectionDelayed = false;
         if (isLeader() && !isQuiescent && now - activeAt >= linger.quietNanos()) {
@@ -294,10 +271,10 @@ final class Quiescence implements Timers {
         }
         if (now >= nextHeartbeat()) {
             heartbeatAt = now;
-            core.accept(new Event.HeartbeatRequested());
+            loop.step(new Event.HeartbeatRequested());
         }
         if (now >= coreDeadline()) {
-            onCoreDeadline(now, core);
+            onCoreDeadline(now);
         }
     }
 
@@ -315,20 +292,20 @@ final class Quiescence implements Timers {
         return raft.leader() == null ? raft.deadline() : Math.max(raft.deadline(), postponedUntil);
     }
 
-    private void onCoreDeadline(long now, Consumer<Event> core) {
+    private void onCoreDeadline(long now) {
         var leader = raft.leader();
         if (leader == null) {
             isElectionDelayed = !isQuorumLive() || !acquirePermit(now);
             if (!isElectionDelayed) {
-                core.accept(new Event.TimePassed());
+                loop.step(new Event.TimePassed());
             }
         } else if (!toleratesSilence(leader, now)) {
-            core.accept(new Event.TimePassed());
+            loop.step(new Event.TimePassed());
         } else if (isLeader()) {
             postponedUntil = now + linger.quietNanos();
         } else {
             postponedUntil = now + linger.quietNanos();
-            core.accept(new Event.HeartbeatRequested()); // On a follower, it only retries reads.
+            loop.step(new Event.HeartbeatRequested()); // On a follower, it only retries reads.
             remindLeader(leader, now);
         }
     }
@@ -348,12 +325,14 @@ final class Quiescence implements Timers {
                 >= Math.max(
                         remindedAt + timing.electionMinNanos(), awakeSince + linger.quietNanos())) {
             remindedAt = now;
-            link.send(leader, new PeerMessage.Wake());
+            loop.send(leader, new PeerMessage.Wake());
         }
     }
 
     private Permits.Permit permit() {
-        return failedCampaigns < FAILED_CAMPAIGNS_MAX ? host.electionPermit() : host.retryPermit();
+        return failedCampaigns < FAILED_CAMPAIGNS_MAX
+                ? driver.electionPermit()
+                : driver.retryPermit();
     }
 
     private boolean acquirePermit(long now) {
@@ -365,8 +344,7 @@ final class Quiescence implements Timers {
     }
 
     /// The time of the next check.
-    @Override
-    public long deadline(long now) {
+    long deadline() {
         var next =
                 isQuiescent || isElectionDelayed
                         ? NEVER
@@ -382,8 +360,7 @@ final class Quiescence implements Timers {
     // ---- Becoming quiescent ----
 
     /// Ends an iteration. Returns whether the member has become quiescent in it.
-    @Override
-    public boolean endIteration(long now) {
+    boolean endIteration(long now) {
         noteLeadership(now);
         releasePermitIfDone(now);
         var leader = raft.leader();
@@ -393,7 +370,7 @@ final class Quiescence implements Timers {
                             && liveness.isLive(leader)
                             && isSettled();
             if (!isQuiescent) {
-                link.send(leader, new PeerMessage.Wake());
+                loop.send(leader, new PeerMessage.Wake());
             }
         }
         requested = null;
@@ -433,7 +410,7 @@ final class Quiescence implements Timers {
                 && raft.disk() == DiskState.WRITABLE
                 && raft.applies()
                 && raft.logTrust() == LogTrust.PROVEN
-                && isIdle.getAsBoolean();
+                && loop.isIdle();
     }
 
     /// Sends [PeerMessage.Quiesce] if the followers need nothing more, and returns whether it did.
@@ -454,7 +431,7 @@ final class Quiescence implements Timers {
             }
         }
         var request = new PeerMessage.Quiesce(raft.term(), raft.lastEntry().index());
-        followers.keySet().forEach(member -> link.send(member, request));
+        followers.keySet().forEach(member -> loop.send(member, request));
         return true;
     }
 
@@ -482,14 +459,13 @@ final class Quiescence implements Timers {
     private void resign() {
         for (var member : raft.membership().members()) {
             if (!member.equals(self)) {
-                link.send(member, new PeerMessage.Resign());
+                loop.send(member, new PeerMessage.Resign());
             }
         }
     }
 
     /// Only call this after the event loop has stopped.
-    @Override
-    public void close() {
+    void close() {
         permit().release();
         if (isLeader()) {
             resign();

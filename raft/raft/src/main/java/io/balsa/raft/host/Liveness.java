@@ -1,14 +1,11 @@
-package io.balsa.raft.node.hosting;
+package io.balsa.raft.host;
 
 import io.balsa.raft.model.MemberId;
 
 /// Which hosts were live at one point in time. It may be wrong: safety does not depend on it.
-public interface Liveness {
+interface Liveness {
     /// The session of a host that is not live.
     long DOWN = 0;
-
-    /// That of a host that sends no pings. It takes no host for live, not even itself.
-    Liveness UNKNOWN = member -> DOWN;
 
     /// A number that changes whenever the host of `member` restarts or becomes live again, or
     /// [#DOWN].

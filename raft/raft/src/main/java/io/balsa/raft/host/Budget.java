@@ -1,4 +1,4 @@
-package io.balsa.raft.node.hosting;
+package io.balsa.raft.host;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 ///
 /// While the total is within the limit, any group may use more. Above it, only groups that hold
 /// less than an equal share may, so a busy group cannot take the space of the others. Thread-safe.
-public final class Budget {
+final class Budget {
     private final long bytesMax;
     private final LongSupplier reserved;
     private final AtomicLong bytes = new AtomicLong();
@@ -17,44 +17,44 @@ public final class Budget {
     private final AtomicInteger holders = new AtomicInteger();
 
     /// @param bytesMax [Long#MAX_VALUE] for no limit; nothing is counted then
-    public Budget(long bytesMax) {
+    Budget(long bytesMax) {
         this(bytesMax, () -> 0);
     }
 
     /// @param reserved how much of the limit is taken by something else
-    public Budget(long bytesMax, LongSupplier reserved) {
+    Budget(long bytesMax, LongSupplier reserved) {
         this.bytesMax = bytesMax;
         this.reserved = reserved;
     }
 
     /// The bytes that all groups hold.
-    public long bytes() {
+    long bytes() {
         return bytes.get();
     }
 
     /// Whether they hold more than half the limit.
-    public boolean isHigh() {
+    boolean isHigh() {
         return bytes.get() > bytesMax / 2;
     }
 
-    public Account openAccount() {
+    Account openAccount() {
         return new Account();
     }
 
     /// The share of one group.
-    public final class Account {
+    final class Account {
         private long held;
         private boolean isClosed;
 
         private Account() {}
 
         /// The limit for all groups.
-        public long bytesMax() {
+        long bytesMax() {
             return bytesMax;
         }
 
         /// Records that the group holds `delta` more bytes, or fewer if it is negative.
-        public void add(long delta) {
+        void add(long delta) {
             if (delta != 0 && bytesMax != Long.MAX_VALUE) {
                 count(delta);
             }
@@ -75,12 +75,12 @@ public final class Budget {
         }
 
         /// Whether the group must not take more.
-        public boolean isExhausted() {
+        boolean isExhausted() {
             return exceeds(Math.max(bytesMax / 2, bytesMax - reserved.getAsLong()));
         }
 
         /// Whether the group would be exhausted at half the limit, and should free what it can.
-        public boolean isHigh() {
+        boolean isHigh() {
             return exceeds(bytesMax / 2);
         }
 
@@ -94,7 +94,7 @@ public final class Budget {
         }
 
         /// Returns all bytes of a group that has stopped.
-        public synchronized void close() {
+        synchronized void close() {
             add(-held);
             isClosed = true;
         }
