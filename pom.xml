@@ -793,6 +793,10 @@
                 <shadedPattern>io.balsa.shaded.io.balsa.raft.</shadedPattern>
               </relocation>
               <relocation>
+                <pattern>io.balsa.base.</pattern>
+                <shadedPattern>io.balsa.shaded.io.balsa.base.</shadedPattern>
+              </relocation>
+              <relocation>
                 <pattern>io.balsa.tls.</pattern>
                 <shadedPattern>io.balsa.shaded.io.balsa.tls.</shadedPattern>
               </relocation>

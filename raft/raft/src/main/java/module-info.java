@@ -16,12 +16,24 @@ module io.balsa.raft {
 
     exports io.balsa.raft;
     exports io.balsa.raft.spi;
+    exports io.balsa.base.disk to
+            io.balsa.raft.rocksdb,
+            io.balsa.raft.testkit;
+    exports io.balsa.base.metrics to
+            io.balsa.raft.micrometer,
+            io.balsa.raft.testkit;
+    exports io.balsa.base.text to
+            io.balsa.raft.transports;
+    exports io.balsa.base.thread to
+            io.balsa.raft.testkit;
+    exports io.balsa.base.time to
+            io.balsa.raft.testkit;
     exports io.balsa.raft.host to
             io.balsa.raft.micrometer;
     exports io.balsa.raft.log to
             io.balsa.raft.rocksdb,
             io.balsa.raft.testkit;
-    exports io.balsa.raft.log.disk to
+    exports io.balsa.raft.log.directory to
             io.balsa.raft.rocksdb,
             io.balsa.raft.testkit;
     exports io.balsa.raft.log.repair to
@@ -34,7 +46,7 @@ module io.balsa.raft {
             io.balsa.raft.testkit;
     exports io.balsa.raft.log.snapshot.file to
             io.balsa.raft.testkit;
-    exports io.balsa.raft.member to
+    exports io.balsa.raft.node.member to
             io.balsa.raft.micrometer,
             io.balsa.raft.testkit;
     exports io.balsa.raft.node to
@@ -47,10 +59,9 @@ module io.balsa.raft {
     exports io.balsa.raft.node.metrics to
             io.balsa.raft.micrometer,
             io.balsa.raft.testkit;
-    exports io.balsa.raft.node.runtime to
-            io.balsa.raft.testkit;
-    exports io.balsa.raft.transport to
+    exports io.balsa.raft.net to
+            io.balsa.raft.testkit,
             io.balsa.raft.transports;
-    exports io.balsa.raft.transport.protocol to
+    exports io.balsa.raft.net.protocol to
             io.balsa.raft.transports;
 }

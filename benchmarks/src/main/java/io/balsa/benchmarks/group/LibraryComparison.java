@@ -1,7 +1,7 @@
 package io.balsa.benchmarks.group;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.benchmarks.group.GroupMain.Turn;
-import io.balsa.raft.log.disk.FileDisk;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.balsa.benchmarks.group;
 
 import static java.util.Comparator.comparingDouble;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.benchmarks.group.GroupMain.Turn;
-import io.balsa.raft.log.disk.FileDisk;
 
 import java.io.IOException;
 import java.nio.file.Files;

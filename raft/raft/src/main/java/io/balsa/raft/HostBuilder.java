@@ -1,32 +1,32 @@
 package io.balsa.raft;
 
+import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.thread.OpenResources;
+import io.balsa.base.time.Nanos;
 import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.host.ClusterName;
 import io.balsa.raft.host.HostSetup;
 import io.balsa.raft.host.MemberAddresses;
-import io.balsa.raft.log.disk.DataDirectory;
+import io.balsa.raft.log.directory.DataDirectory;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.net.Identity;
+import io.balsa.raft.net.PeerAddress;
+import io.balsa.raft.net.PeerTransport;
+import io.balsa.raft.net.SharedSecret;
+import io.balsa.raft.net.TransportOptions;
+import io.balsa.raft.net.message.EncodingTransport;
+import io.balsa.raft.net.protocol.TransportProtocol;
+import io.balsa.raft.net.socket.SocketTransport;
+import io.balsa.raft.net.tcp.TcpProtocol;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.options.SnapshotOptions;
 import io.balsa.raft.node.options.SnapshotOptions.MergePolicy;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
-import io.balsa.raft.node.runtime.Nanos;
-import io.balsa.raft.node.runtime.NodeRuntime;
-import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.spi.Transport;
-import io.balsa.raft.transport.Identity;
-import io.balsa.raft.transport.PeerAddress;
-import io.balsa.raft.transport.SharedSecret;
-import io.balsa.raft.transport.TransportOptions;
-import io.balsa.raft.transport.message.EncodingTransport;
-import io.balsa.raft.transport.protocol.TransportProtocol;
-import io.balsa.raft.transport.socket.SocketTransport;
-import io.balsa.raft.transport.tcp.TcpProtocol;
 import io.balsa.tls.Credentials;
 import io.balsa.tls.TlsException;
 import io.balsa.tls.TlsFiles;
@@ -68,7 +68,7 @@ public abstract sealed class HostBuilder<B extends HostBuilder<B>>
     private boolean checksContracts;
 
     /// A transport, and the threads that go with it.
-    record Network(PeerTransport transport, NodeRuntime runtime) {}
+    record Network(PeerTransport transport, LaneRuntime runtime) {}
 
     HostBuilder(ProtocolOptions options, SnapshotPolicy snapshots) {
         this.options = options;
@@ -318,7 +318,7 @@ public abstract sealed class HostBuilder<B extends HostBuilder<B>>
     }
 
     /// @param known the addresses of the others, and perhaps of this one
-    Network openNetwork(MemberAddresses known, NodeRuntime threads, OpenResources resources)
+    Network openNetwork(MemberAddresses known, LaneRuntime threads, OpenResources resources)
             throws IOException {
         if (transport != null) {
             if (tls != null || secret != null) {

@@ -1,5 +1,7 @@
 package io.balsa.raft;
 
+import io.balsa.base.disk.Disk;
+import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.host.HostSetup;
 import io.balsa.raft.host.HostSetup.HostDisk;
@@ -8,13 +10,11 @@ import io.balsa.raft.host.MemberAddresses;
 import io.balsa.raft.host.ReplicaIds;
 import io.balsa.raft.host.RunningHost;
 import io.balsa.raft.host.SharedThreads;
-import io.balsa.raft.log.disk.DataDirectory;
-import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.directory.DataDirectory;
 import io.balsa.raft.log.shared.SharedLog;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.net.socket.SocketTransport;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
-import io.balsa.raft.node.runtime.OpenResources;
-import io.balsa.raft.transport.socket.SocketTransport;
 
 import java.io.IOException;
 import java.nio.file.Path;

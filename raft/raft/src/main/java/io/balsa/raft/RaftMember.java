@@ -1,6 +1,6 @@
 package io.balsa.raft;
 
-import io.balsa.raft.node.runtime.Callbacks;
+import io.balsa.base.thread.Callbacks;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

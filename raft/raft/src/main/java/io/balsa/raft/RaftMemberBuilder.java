@@ -1,24 +1,24 @@
 package io.balsa.raft;
 
+import io.balsa.base.thread.ExecutorRuntime;
+import io.balsa.base.thread.OpenResources;
+import io.balsa.base.thread.ThreadRuntime;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.host.MemberAddresses;
 import io.balsa.raft.log.MemoryLog;
-import io.balsa.raft.log.disk.DataDirectory;
+import io.balsa.raft.log.directory.DataDirectory;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
-import io.balsa.raft.node.runtime.ExecutorRuntime;
-import io.balsa.raft.node.runtime.OpenResources;
-import io.balsa.raft.node.runtime.ThreadRuntime;
 import io.balsa.raft.node.snapshot.SnapshotArchive;
 import io.balsa.raft.spi.LogStore;
 

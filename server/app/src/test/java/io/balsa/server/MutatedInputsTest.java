@@ -6,10 +6,10 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.sun.management.ThreadMXBean;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.http.RequestDecoder;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.model.Ballot;

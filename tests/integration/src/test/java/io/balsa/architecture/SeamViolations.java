@@ -2,7 +2,7 @@ package io.balsa.architecture;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.base.disk.FileDisk;
 import io.grpc.Status;
 import io.netty.buffer.Unpooled;
 

@@ -19,11 +19,14 @@ class SeamsTest {
     private static final JavaClasses SIMULATED =
             Classes.BALSA.that(
                     resideInAnyPackage(
+                            "io.balsa.base.disk..",
+                            "io.balsa.base.metrics..",
+                            "io.balsa.base.thread..",
+                            "io.balsa.base.time..",
                             "io.balsa.raft.core..",
                             "io.balsa.raft.model..",
                             "io.balsa.raft.spi..",
                             "io.balsa.raft.log..",
-                            "io.balsa.raft.member..",
                             "io.balsa.raft.node..",
                             "io.balsa.kv.store.."));
 
@@ -34,16 +37,16 @@ class SeamsTest {
             Set.of("currentThread", "interrupt", "interrupted", "getName", "getStackTrace");
 
     /// Part of the real disk: zero-fills the next file in the background.
-    private static final String PREALLOCATION = "io.balsa.raft.log.disk.FileDisk$PreallocatedFile";
+    private static final String PREALLOCATION = "io.balsa.base.disk.FileDisk$PreallocatedFile";
 
     @Test
     void onlyRuntimesReadClocksAndStartThreads() {
         noClasses()
                 .that(
                         areNot(
-                                "io.balsa.raft.node.runtime.ThreadRuntime",
-                                "io.balsa.raft.node.runtime.ExecutorRuntime",
-                                "io.balsa.raft.node.runtime.ElasticPool",
+                                "io.balsa.base.thread.ThreadRuntime",
+                                "io.balsa.base.thread.ExecutorRuntime",
+                                "io.balsa.base.thread.ElasticPool",
                                 PREALLOCATION))
                 .should()
                 .accessTargetWhere(
@@ -71,12 +74,12 @@ class SeamsTest {
         noClasses()
                 .that(
                         areNot(
-                                "io.balsa.raft.log.disk.FileDisk",
-                                "io.balsa.raft.log.disk.FileStatus",
-                                "io.balsa.raft.log.disk.DirectFile",
-                                "io.balsa.raft.log.disk.NoSpace",
-                                "io.balsa.raft.log.disk.DataDirectory",
-                                "io.balsa.raft.log.disk.WindowsDisk",
+                                "io.balsa.base.disk.FileDisk",
+                                "io.balsa.base.disk.FileStatus",
+                                "io.balsa.base.disk.DirectFile",
+                                "io.balsa.base.disk.NoSpace",
+                                "io.balsa.raft.log.directory.DataDirectory",
+                                "io.balsa.base.disk.WindowsDisk",
                                 // The files of the application, which are real in the simulator
                                 // too.
                                 "io.balsa.raft.node.machine.Checkpoints",

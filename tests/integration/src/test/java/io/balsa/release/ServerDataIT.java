@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.Main;
 import io.balsa.client.BalsaClient;
@@ -18,7 +19,6 @@ import io.balsa.client.Operation;
 import io.balsa.client.RangeQuery;
 import io.balsa.client.Transaction;
 import io.balsa.client.users.Permission;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.testkit.TestCluster;
 
 import org.assertj.core.api.ThrowingConsumer;

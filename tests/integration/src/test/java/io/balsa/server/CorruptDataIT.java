@@ -7,8 +7,8 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.LogTrust;

@@ -3,10 +3,10 @@ package io.balsa.windows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.base.disk.DiskFile;
+import io.balsa.base.disk.FileDisk;
 import io.balsa.embedded.EmbeddedMember;
 import io.balsa.junit.BalsaCluster;
-import io.balsa.raft.log.disk.DiskFile;
-import io.balsa.raft.log.disk.FileDisk;
 
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.testkit.network.Mailbox;
 import io.balsa.simulator.cluster.SimulatedServer;
 

@@ -1,10 +1,10 @@
 package io.balsa.benchmarks.group.balsa;
 
+import io.balsa.base.thread.ExecutorRuntime;
+import io.balsa.base.thread.LaneRuntime;
 import io.balsa.benchmarks.group.contender.Contender;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerTransport;
-import io.balsa.raft.node.runtime.ExecutorRuntime;
-import io.balsa.raft.node.runtime.NodeRuntime;
+import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.spi.LogStore;
 
 import java.io.IOException;
@@ -43,7 +43,7 @@ public record BalsaInMemory(boolean isOneThread) implements Contender {
                     }
 
                     @Override
-                    public NodeRuntime runtime(MemberId member) {
+                    public LaneRuntime runtime(MemberId member) {
                         return isOneThread
                                 ? shared
                                 : InProcessMembers.Environment.super.runtime(member);

@@ -2,18 +2,18 @@ package io.balsa.benchmarks.group.balsa;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.disk.FileDisk;
+import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.thread.ThreadRuntime;
 import io.balsa.benchmarks.group.contender.Contender;
 import io.balsa.benchmarks.group.contender.KeyValueTable;
 import io.balsa.raft.StateMachine;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerTransport;
-import io.balsa.raft.node.runtime.NodeRuntime;
-import io.balsa.raft.node.runtime.ThreadRuntime;
+import io.balsa.raft.net.PeerAddress;
+import io.balsa.raft.net.PeerTransport;
+import io.balsa.raft.net.socket.SocketTransport;
 import io.balsa.raft.spi.LogStore;
-import io.balsa.raft.transport.PeerAddress;
-import io.balsa.raft.transport.socket.SocketTransport;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -67,7 +67,7 @@ public record BalsaOverSockets(String name, TransportKind transportKind, boolean
         }
 
         @Override
-        public NodeRuntime runtime(MemberId member) {
+        public LaneRuntime runtime(MemberId member) {
             return requireNonNull(transports.get(member))
                     .runtime(new ThreadRuntime("member-" + member));
         }

@@ -1,19 +1,19 @@
 package io.balsa.benchmarks.group.balsa;
 
+import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.thread.ThreadRuntime;
 import io.balsa.benchmarks.group.contender.Contender;
 import io.balsa.raft.RequestOptions;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.metrics.Observer;
-import io.balsa.raft.node.runtime.NodeRuntime;
-import io.balsa.raft.node.runtime.ThreadRuntime;
 import io.balsa.raft.spi.LogStore;
 
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,7 @@ final class InProcessMembers implements Contender.Group {
     interface Environment {
         PeerTransport transport(MemberId member);
 
-        default NodeRuntime runtime(MemberId member) {
+        default LaneRuntime runtime(MemberId member) {
             return new ThreadRuntime("member-" + member);
         }
 

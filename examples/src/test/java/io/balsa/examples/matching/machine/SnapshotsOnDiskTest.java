@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;

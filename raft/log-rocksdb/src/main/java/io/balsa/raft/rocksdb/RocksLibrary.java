@@ -1,6 +1,6 @@
 package io.balsa.raft.rocksdb;
 
-import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.base.disk.FileDisk;
 
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;

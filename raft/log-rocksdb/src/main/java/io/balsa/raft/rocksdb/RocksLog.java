@@ -4,9 +4,9 @@ import static io.balsa.raft.core.Check.check;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.raft.log.MembershipFormat;
-import io.balsa.raft.log.disk.DataDirectory;
-import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.directory.DataDirectory;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.LogSlice;
 import io.balsa.raft.model.MembershipEntry;

@@ -2,8 +2,8 @@ package io.balsa.raft.rocksdb;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
-import io.balsa.raft.log.disk.FileDisk;
-import io.balsa.raft.log.disk.FileStatus;
+import io.balsa.base.disk.FileDisk;
+import io.balsa.base.disk.FileStatus;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.segment.UnusableMarkerFile;
 import io.balsa.raft.model.Ballot;

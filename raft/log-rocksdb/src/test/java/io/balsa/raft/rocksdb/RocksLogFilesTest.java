@@ -7,7 +7,7 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static java.util.Comparator.naturalOrder;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.base.disk.FileDisk;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;

@@ -2,12 +2,12 @@ package io.balsa.raft.micrometer;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.metrics.Histogram;
 import io.balsa.raft.RaftNode;
 import io.balsa.raft.Subscription;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.metrics.EntryStage;
-import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.metrics.RaftGauge;
 import io.micrometer.core.instrument.FunctionCounter;

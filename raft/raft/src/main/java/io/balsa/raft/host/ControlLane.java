@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.balsa.base.thread.Callbacks;
+import io.balsa.base.thread.Lane;
+import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.model.GroupId;
-import io.balsa.raft.node.runtime.Callbacks;
-import io.balsa.raft.node.runtime.Lane;
-import io.balsa.raft.node.runtime.NodeRuntime;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,7 @@ import java.util.function.BooleanSupplier;
 /// Runs the operations that start, stop and delete replicas. They may block on the disk, but run no
 /// application code, and may continue asynchronously. Those of one group run one after the other.
 final class ControlLane {
-    private final NodeRuntime runtime;
+    private final LaneRuntime runtime;
     private final Lane lane;
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
 
@@ -43,7 +43,7 @@ final class ControlLane {
         CompletableFuture<T> run() throws IOException;
     }
 
-    ControlLane(NodeRuntime runtime) {
+    ControlLane(LaneRuntime runtime) {
         this.runtime = runtime;
         lane = runtime.lane("control", this::run);
     }

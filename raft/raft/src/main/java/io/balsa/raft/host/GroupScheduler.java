@@ -1,7 +1,7 @@
 package io.balsa.raft.host;
 
-import io.balsa.raft.node.runtime.Lane;
-import io.balsa.raft.node.runtime.NodeRuntime;
+import io.balsa.base.thread.Lane;
+import io.balsa.base.thread.LaneRuntime;
 
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +48,7 @@ final class GroupScheduler {
 
     private static final long NEVER = Long.MAX_VALUE;
 
-    private final NodeRuntime runtime;
+    private final LaneRuntime runtime;
     private final Lane lane;
     private final Queue<GroupLane> active = new ConcurrentLinkedQueue<>();
     private final Queue<GroupLane> dormant = new ConcurrentLinkedQueue<>();
@@ -62,7 +62,7 @@ final class GroupScheduler {
     private double averageRuns;
     private long lastSliceAt;
 
-    GroupScheduler(NodeRuntime runtime) {
+    GroupScheduler(LaneRuntime runtime) {
         this.runtime = runtime;
         lane = runtime.nonBlockingLane("groups", this::runSlice);
     }

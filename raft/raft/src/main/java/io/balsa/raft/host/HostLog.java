@@ -1,6 +1,6 @@
 package io.balsa.raft.host;
 
-import io.balsa.raft.log.disk.Disk;
+import io.balsa.base.disk.Disk;
 import io.balsa.raft.log.shared.SharedLog;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;

@@ -1,20 +1,20 @@
 package io.balsa.raft.host;
 
+import io.balsa.base.disk.Disk;
+import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateMachines;
 import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Timing;
-import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.options.SnapshotOptions;
-import io.balsa.raft.node.runtime.NodeRuntime;
-import io.balsa.raft.node.runtime.OpenResources;
 
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +84,7 @@ public record HostSetup<R>(
     /// @param segmentBytes the size of the log's files
     /// @param resources closed with the host
     public record Environment(
-            NodeRuntime runtime,
+            LaneRuntime runtime,
             HostDisk disk,
             int segmentBytes,
             PeerTransport transport,

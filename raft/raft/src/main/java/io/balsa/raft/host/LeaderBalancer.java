@@ -2,12 +2,12 @@ package io.balsa.raft.host;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.thread.Lane;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.runtime.Lane;
 
 import org.jspecify.annotations.Nullable;
 

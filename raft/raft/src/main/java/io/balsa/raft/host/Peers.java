@@ -2,7 +2,7 @@ package io.balsa.raft.host;
 
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.monitor.RoundTrips;
 
 import org.slf4j.Logger;

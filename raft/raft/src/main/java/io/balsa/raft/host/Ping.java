@@ -1,6 +1,6 @@
 package io.balsa.raft.host;
 
-import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.net.PeerMessage;
 
 import org.jspecify.annotations.Nullable;
 

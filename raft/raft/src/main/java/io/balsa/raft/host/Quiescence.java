@@ -9,8 +9,8 @@ import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.FollowerProgress;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.node.NodeDriver;
-import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.limit.Permits;
 

@@ -7,7 +7,7 @@ import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.net.PeerMessage;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -2,23 +2,23 @@ package io.balsa.raft.host;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.thread.Lane;
+import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.Subscription;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.log.repair.MemberStores;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.MemberLogger;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.metrics.Observer;
-import io.balsa.raft.node.runtime.Lane;
-import io.balsa.raft.node.runtime.NodeRuntime;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
@@ -228,7 +228,7 @@ final class Replica<R> {
         }
     }
 
-    private final class GroupRuntime implements NodeRuntime {
+    private final class GroupRuntime implements LaneRuntime {
         @Override
         public long now() {
             return shared.threads().now();

@@ -8,8 +8,8 @@ import io.balsa.raft.core.Rejection;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.node.NodeDriver;
-import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftSetup;
 
 import org.jspecify.annotations.Nullable;

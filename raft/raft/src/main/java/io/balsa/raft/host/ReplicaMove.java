@@ -6,13 +6,13 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftState;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipChange;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.model.MembershipStatus;
+import io.balsa.raft.node.member.Node;
 
 import org.jspecify.annotations.Nullable;
 

@@ -3,6 +3,8 @@ package io.balsa.raft.host;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.balsa.base.thread.Callbacks;
+import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.Checkpointing;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftHost;
@@ -19,11 +21,9 @@ import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.metrics.RaftCounters;
-import io.balsa.raft.node.runtime.Callbacks;
-import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.node.snapshot.SnapshotArchive;
 import io.balsa.raft.spi.CorruptLogException;
 

@@ -3,6 +3,10 @@ package io.balsa.raft.host;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.balsa.base.thread.Callbacks;
+import io.balsa.base.thread.FailFastRuntime;
+import io.balsa.base.thread.Lane;
+import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.HostStatus;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftHost;
@@ -14,14 +18,10 @@ import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.net.PeerAddress;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.metrics.RaftCounters;
-import io.balsa.raft.node.runtime.Callbacks;
-import io.balsa.raft.node.runtime.FailFastRuntime;
-import io.balsa.raft.node.runtime.Lane;
-import io.balsa.raft.node.runtime.NodeRuntime;
-import io.balsa.raft.transport.PeerAddress;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -61,7 +61,7 @@ public final class RunningHost<R> implements RaftHost<R> {
     private static final Logger LOG = LoggerFactory.getLogger(RaftHost.class);
 
     private final HostSetup<R> setup;
-    private final NodeRuntime runtime;
+    private final LaneRuntime runtime;
     private final SharedLog log;
     private final Lane logLane;
     private final Lane peersLane;

@@ -1,8 +1,8 @@
 package io.balsa.raft.host;
 
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.base.thread.LaneRuntime;
+import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.limit.Permits;
-import io.balsa.raft.node.runtime.NodeRuntime;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// @param link the link between hosts, which carries the messages of all groups
 /// @param leaders the number of replicas that lead their group
 record Shared(
-        NodeRuntime runtime,
-        NodeRuntime threads,
+        LaneRuntime runtime,
+        LaneRuntime threads,
         GroupScheduler scheduler,
         PeerTransport.Link link,
         Peers peers,
@@ -22,7 +22,7 @@ record Shared(
         Permits creations,
         AtomicInteger leaders) {
     static Shared of(
-            HostSetup<?> setup, NodeRuntime runtime, PeerTransport.Link link, Peers peers) {
+            HostSetup<?> setup, LaneRuntime runtime, PeerTransport.Link link, Peers peers) {
         var options = setup.options();
         return new Shared(
                 runtime,

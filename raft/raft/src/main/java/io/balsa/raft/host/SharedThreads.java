@@ -1,10 +1,10 @@
 package io.balsa.raft.host;
 
-import io.balsa.raft.node.runtime.ElasticPool;
-import io.balsa.raft.node.runtime.ExecutorRuntime;
-import io.balsa.raft.node.runtime.Lane;
-import io.balsa.raft.node.runtime.NodeRuntime;
-import io.balsa.raft.node.runtime.ThreadRuntime;
+import io.balsa.base.thread.ElasticPool;
+import io.balsa.base.thread.ExecutorRuntime;
+import io.balsa.base.thread.Lane;
+import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.thread.ThreadRuntime;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 /// Each kind of work has its own pool, so that a long snapshot delays no command, and no thread
 /// that runs application code reads the log. Within a pool, lanes run in the order in which they
 /// were woken. One that blocks is given a thread of its own ([ElasticPool]).
-public final class SharedThreads implements NodeRuntime, AutoCloseable {
+public final class SharedThreads implements LaneRuntime, AutoCloseable {
     private final ThreadRuntime dedicated;
     private final ScheduledThreadPoolExecutor timers;
     private final List<ElasticPool> pools = new ArrayList<>();
@@ -54,7 +54,7 @@ public final class SharedThreads implements NodeRuntime, AutoCloseable {
     /// The host's own lanes get a thread each.
     @Override
     public Lane lane(String name, Runnable task) {
-        NodeRuntime runtime =
+        LaneRuntime runtime =
                 switch (name) {
                     case "apply" -> apply;
                     case "read" -> logReads;

@@ -6,6 +6,7 @@ import io.balsa.raft.core.Event;
 import io.balsa.raft.core.Raft;
 import io.balsa.raft.core.Rejection;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.node.limit.QueueBudget;
 import io.balsa.raft.node.limit.TransferQuota;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;

@@ -1,5 +1,6 @@
 package io.balsa.raft.node;
 
+import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.ProtocolOptions;
@@ -9,11 +10,11 @@ import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
+import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.machine.CheckedStateMachine;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.options.SnapshotOptions;
-import io.balsa.raft.node.runtime.NodeRuntime;
 import io.balsa.raft.spi.LogStore;
 
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,7 @@ public record RaftSetup<R>(
     /// @param random for election timeouts, and for numbers that must not repeat after a restart
     /// @param driver decides when its time passes, and what it may take of what it shares
     public record Environment(
-            NodeRuntime runtime,
+            LaneRuntime runtime,
             LogStore store,
             SnapshotStore snapshots,
             PeerTransport transport,
@@ -58,7 +59,7 @@ public record RaftSetup<R>(
             NodeDriver driver) {
         /// The environment of a member that shares nothing.
         public Environment(
-                NodeRuntime runtime,
+                LaneRuntime runtime,
                 LogStore store,
                 SnapshotStore snapshots,
                 PeerTransport transport,
@@ -67,7 +68,7 @@ public record RaftSetup<R>(
             this(runtime, store, snapshots, transport, random, observer, new StandaloneDriver());
         }
 
-        private Environment on(NodeRuntime runtime) {
+        private Environment on(LaneRuntime runtime) {
             return new Environment(runtime, store, snapshots, transport, random, observer, driver);
         }
 
@@ -179,7 +180,7 @@ public record RaftSetup<R>(
     }
 
     /// Returns a copy with a different runtime.
-    public RaftSetup<R> on(NodeRuntime runtime) {
+    public RaftSetup<R> on(LaneRuntime runtime) {
         return with(nodeLimits, options, snapshots, environment.on(runtime), machine);
     }
 

@@ -1,7 +1,7 @@
 /// The parts of a member of a Raft group, and what they are given.
 ///
 /// A member starts from a [RaftSetup] with a state machine and a [RaftSetup.Environment]: a
-/// [NodeRuntime] (clock and threads), a log store (disk) and a [PeerTransport] (network). The
+/// [LaneRuntime] (clock and threads), a log store (disk) and a [PeerTransport] (network). The
 /// simulator replaces only this environment. A member's metrics are in
 /// [io.balsa.raft.node.metrics], and its threads and clock in [io.balsa.raft.node.runtime].
 ///
@@ -21,6 +21,7 @@
 @NullMarked
 package io.balsa.raft.node;
 
-import io.balsa.raft.node.runtime.NodeRuntime;
+import io.balsa.base.thread.LaneRuntime;
+import io.balsa.raft.net.PeerTransport;
 
 import org.jspecify.annotations.NullMarked;

@@ -3,8 +3,8 @@ package io.balsa.raft.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.base.disk.Disk;
+import io.balsa.base.disk.FileDisk;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 

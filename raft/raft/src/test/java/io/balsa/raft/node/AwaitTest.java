@@ -7,9 +7,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftState;
-import io.balsa.raft.member.NodeAwait;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.node.member.NodeAwait;
 import io.balsa.raft.node.options.NodeLimits;
 
 import org.junit.jupiter.api.Test;

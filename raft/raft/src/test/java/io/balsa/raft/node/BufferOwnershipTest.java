@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RequestOptions;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.spi.Entry;
 
 import org.junit.jupiter.api.Test;

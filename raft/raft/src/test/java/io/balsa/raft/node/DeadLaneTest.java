@@ -3,11 +3,11 @@ package io.balsa.raft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.base.thread.FailFastRuntime;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.core.Event;
-import io.balsa.raft.member.Node;
+import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.metrics.Observer;
-import io.balsa.raft.node.runtime.FailFastRuntime;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

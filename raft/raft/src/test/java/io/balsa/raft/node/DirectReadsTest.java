@@ -8,7 +8,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RequestOptions;
-import io.balsa.raft.member.Node;
+import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.options.NodeLimits;
 
 import org.junit.jupiter.api.AfterEach;

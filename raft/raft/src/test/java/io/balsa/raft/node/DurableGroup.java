@@ -3,6 +3,8 @@ package io.balsa.raft.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.disk.FileDisk;
+import io.balsa.base.thread.ThreadRuntime;
 import io.balsa.raft.Applied;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftState;
@@ -11,16 +13,14 @@ import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Timing;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.options.SnapshotOptions;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
-import io.balsa.raft.node.runtime.ThreadRuntime;
 
 import org.jspecify.annotations.Nullable;
 

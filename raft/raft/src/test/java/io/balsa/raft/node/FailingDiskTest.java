@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.options.NodeLimits;
 
 import org.junit.jupiter.api.AfterEach;

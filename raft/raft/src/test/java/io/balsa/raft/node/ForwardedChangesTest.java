@@ -7,6 +7,7 @@ import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipChange;
 import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.net.PeerMessage;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.thread.ThreadRuntime;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.EntryId;
@@ -14,7 +15,6 @@ import io.balsa.raft.model.MembershipChange;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.node.options.NodeLimits;
-import io.balsa.raft.node.runtime.ThreadRuntime;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerTransport;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -12,6 +12,7 @@ import io.balsa.raft.RaftException;
 import io.balsa.raft.RequestOptions;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.node.options.NodeLimits;
 
 import org.junit.jupiter.api.AfterEach;

@@ -3,19 +3,19 @@ package io.balsa.raft.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.thread.ThreadRuntime;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.MemoryLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.options.NodeLimits;
-import io.balsa.raft.node.runtime.NodeRuntime;
-import io.balsa.raft.node.runtime.ThreadRuntime;
 import io.balsa.raft.spi.LogStore;
 
 import org.jspecify.annotations.Nullable;
@@ -55,7 +55,7 @@ public final class LocalGroup implements AutoCloseable {
     }
 
     /// The same with one runtime for all members.
-    public static LocalGroup of(int size, NodeRuntime runtime) {
+    public static LocalGroup of(int size, LaneRuntime runtime) {
         var group = new LocalGroup(NodeLimits.DEFAULT, _ -> new MemoryLog());
         for (var id = size; id >= 1; id--) {
             group.start(id, id == 1 ? voters(size) : null, runtime);
@@ -108,7 +108,7 @@ public final class LocalGroup implements AutoCloseable {
         return Membership.ofVoters(addresses);
     }
 
-    Node<Integer> start(long member, @Nullable Membership bootstrap, NodeRuntime runtime) {
+    Node<Integer> start(long member, @Nullable Membership bootstrap, LaneRuntime runtime) {
         var id = MemberId.of(member);
         var log = new ArrayList<String>();
         applied.put(id, log);

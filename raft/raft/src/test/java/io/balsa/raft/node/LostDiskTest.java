@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.thread.ThreadRuntime;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.RaftState.FollowerStatus;
@@ -13,7 +14,6 @@ import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.FollowerProgress.Phase;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.runtime.ThreadRuntime;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.raft.RaftException;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.net.PeerMessage;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -9,10 +9,11 @@ import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.MemoryLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.spi.LogStore;
 

@@ -1,18 +1,18 @@
 package io.balsa.raft.node;
 
+import io.balsa.base.thread.Lane;
+import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.metrics.Observer;
-import io.balsa.raft.node.runtime.Lane;
-import io.balsa.raft.node.runtime.NodeRuntime;
 import io.balsa.raft.spi.LogStore;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// A [NodeRuntime] with a manual clock, whose lanes all run on the test's thread.
-public final class ManualRuntime implements NodeRuntime {
+/// A [LaneRuntime] with a manual clock, whose lanes all run on the test's thread.
+public final class ManualRuntime implements LaneRuntime {
     private final List<ManualLane> lanes = new ArrayList<>();
     private long now = 1_000_000_000;
     private String held = "";

@@ -2,23 +2,23 @@ package io.balsa.raft.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.base.disk.FileDisk;
+import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.MembershipFormat;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipEntry;
+import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.options.SnapshotOptions;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
-import io.balsa.raft.node.runtime.NodeRuntime;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogWrite;
 
@@ -81,13 +81,13 @@ public final class MemberDisk {
     }
 
     /// Starts member 1 on this disk. It drops all entries that a snapshot covers.
-    public Node<Integer> start(NodeRuntime runtime, StateMachine<Integer> machine)
+    public Node<Integer> start(LaneRuntime runtime, StateMachine<Integer> machine)
             throws IOException {
         return start(runtime, machine, SnapshotPolicy.MANUAL);
     }
 
     /// The same, for a member that takes snapshots automatically.
-    Node<Integer> start(NodeRuntime runtime, StateMachine<Integer> machine, SnapshotPolicy policy)
+    Node<Integer> start(LaneRuntime runtime, StateMachine<Integer> machine, SnapshotPolicy policy)
             throws IOException {
         var member = MemberId.of(1);
         var log = openLog();

@@ -1,6 +1,6 @@
 package io.balsa.raft.grpc;
 
-import io.balsa.raft.transport.protocol.OutboundFrame;
+import io.balsa.raft.net.protocol.OutboundFrame;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;

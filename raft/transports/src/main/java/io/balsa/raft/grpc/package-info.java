@@ -1,8 +1,8 @@
 /// The transport between members over gRPC.
 ///
-/// Start with [GrpcProtocol], which [io.balsa.raft.transport.socket.SocketTransport#open] takes.
-/// This package only carries frames from one process to another. Everything else is in
-/// `io.balsa.raft.transport`.
+/// Start with [GrpcProtocol], which [io.balsa.raft.net.socket.SocketTransport#open] takes. This
+/// package only carries frames from one process to another. Everything else is in
+/// `io.balsa.raft.net`.
 @NullMarked
 package io.balsa.raft.grpc;
 

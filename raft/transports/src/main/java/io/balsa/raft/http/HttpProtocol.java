@@ -1,12 +1,12 @@
 package io.balsa.raft.http;
 
-import io.balsa.raft.transport.protocol.ConnectionPreface;
-import io.balsa.raft.transport.protocol.InboundStreams;
-import io.balsa.raft.transport.protocol.InboundStreams.ProtocolDetector;
-import io.balsa.raft.transport.protocol.ListeningSocket;
-import io.balsa.raft.transport.protocol.SocketSettings;
-import io.balsa.raft.transport.protocol.TrafficKind;
-import io.balsa.raft.transport.protocol.TransportProtocol;
+import io.balsa.raft.net.protocol.ConnectionPreface;
+import io.balsa.raft.net.protocol.InboundStreams;
+import io.balsa.raft.net.protocol.InboundStreams.ProtocolDetector;
+import io.balsa.raft.net.protocol.ListeningSocket;
+import io.balsa.raft.net.protocol.SocketSettings;
+import io.balsa.raft.net.protocol.TrafficKind;
+import io.balsa.raft.net.protocol.TransportProtocol;
 import io.balsa.tls.netty.NettyTls;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpResponseEncoder;

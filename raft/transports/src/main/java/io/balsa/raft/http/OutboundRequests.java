@@ -4,16 +4,16 @@ import static io.netty.handler.codec.http.HttpVersion.HTTP_1_1;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.base.text.PrintableText;
 import io.balsa.raft.http.HttpProtocol.RequestPaths;
-import io.balsa.raft.transport.PrintableText;
-import io.balsa.raft.transport.protocol.CloseReason;
-import io.balsa.raft.transport.protocol.Disconnect;
-import io.balsa.raft.transport.protocol.OutboundChannel;
-import io.balsa.raft.transport.protocol.OutboundFrame;
-import io.balsa.raft.transport.protocol.SocketSettings;
-import io.balsa.raft.transport.protocol.TrafficKind;
-import io.balsa.raft.transport.protocol.TransportProtocol.OutboundStream;
-import io.balsa.raft.transport.protocol.TransportProtocol.StreamListener;
+import io.balsa.raft.net.protocol.CloseReason;
+import io.balsa.raft.net.protocol.Disconnect;
+import io.balsa.raft.net.protocol.OutboundChannel;
+import io.balsa.raft.net.protocol.OutboundFrame;
+import io.balsa.raft.net.protocol.SocketSettings;
+import io.balsa.raft.net.protocol.TrafficKind;
+import io.balsa.raft.net.protocol.TransportProtocol.OutboundStream;
+import io.balsa.raft.net.protocol.TransportProtocol.StreamListener;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;

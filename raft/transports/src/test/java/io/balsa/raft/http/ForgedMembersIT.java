@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.net.Identity;
+import io.balsa.raft.net.TransportOptions;
+import io.balsa.raft.net.socket.SocketTransport;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.testkit.network.Mailbox;
-import io.balsa.raft.transport.Identity;
-import io.balsa.raft.transport.TransportOptions;
-import io.balsa.raft.transport.socket.SocketTransport;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

@@ -9,9 +9,9 @@ import com.google.protobuf.ByteString;
 
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.net.socket.SocketTransport;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.testkit.network.Mailbox;
-import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.raft.transport.v1.Wire;
 import io.balsa.raft.transport.v1.Wire.Envelope;
 import io.balsa.raft.transport.v1.Wire.Frame;

@@ -8,12 +8,12 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import com.google.protobuf.ByteString;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.transport.Identity;
-import io.balsa.raft.transport.PeerAddress;
-import io.balsa.raft.transport.PeerListener;
-import io.balsa.raft.transport.SharedSecret;
-import io.balsa.raft.transport.TransportOptions;
-import io.balsa.raft.transport.socket.PeerClient;
+import io.balsa.raft.net.Identity;
+import io.balsa.raft.net.PeerAddress;
+import io.balsa.raft.net.PeerListener;
+import io.balsa.raft.net.SharedSecret;
+import io.balsa.raft.net.TransportOptions;
+import io.balsa.raft.net.socket.PeerClient;
 
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;

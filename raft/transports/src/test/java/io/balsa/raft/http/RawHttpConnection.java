@@ -3,7 +3,7 @@ package io.balsa.raft.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.balsa.raft.http.HttpProtocol.RequestPaths;
-import io.balsa.raft.transport.protocol.OutboundFrame;
+import io.balsa.raft.net.protocol.OutboundFrame;
 import io.balsa.raft.transport.v1.Wire.Frame;
 
 import java.io.ByteArrayOutputStream;

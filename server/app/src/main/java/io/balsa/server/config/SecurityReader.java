@@ -37,7 +37,7 @@ import static io.balsa.server.config.Settings.TOKEN_TTL;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
-import io.balsa.raft.transport.SharedSecret;
+import io.balsa.raft.net.SharedSecret;
 import io.balsa.server.config.ServerConfig.ClientTls;
 import io.balsa.server.config.ServerConfig.Security;
 import io.balsa.server.process.ReloadingAdminToken.TokenFile;

@@ -3,7 +3,7 @@ package io.balsa.server.net;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.balsa.raft.transport.protocol.SocketFamily;
+import io.balsa.raft.net.protocol.SocketFamily;
 import io.balsa.server.net.grpc.CallCounts;
 import io.balsa.server.net.grpc.GrpcServices;
 import io.balsa.server.net.http.HttpHandler;

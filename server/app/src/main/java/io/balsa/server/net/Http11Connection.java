@@ -7,8 +7,8 @@ import static io.netty.handler.codec.http.HttpVersion.HTTP_1_1;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.base.text.RateLimitedLog;
 import io.balsa.raft.http.RequestDecoder;
-import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.server.net.HttpExchange.HttpRejection;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;

@@ -6,8 +6,8 @@ import static java.lang.Math.max;
 import static java.lang.Math.min;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.balsa.base.text.RateLimitedLog;
 import io.balsa.raft.http.RequestDecoder;
-import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpRequest;

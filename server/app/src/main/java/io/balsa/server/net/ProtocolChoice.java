@@ -3,8 +3,8 @@ package io.balsa.server.net;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.text.RateLimitedLog;
 import io.balsa.raft.http.RequestDecoder;
-import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.server.net.grpc.CallCounts;
 import io.balsa.server.net.grpc.GrpcConnection;
 import io.balsa.server.net.grpc.GrpcHeaders;

@@ -3,7 +3,7 @@ package io.balsa.server.process;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.base.disk.FileDisk;
 import io.balsa.server.service.backup.ContinuousBackup.BackupLocation;
 import io.balsa.server.service.backup.archive.Archive;
 import io.balsa.server.service.backup.archive.Archive.DamagedObjectException;

@@ -4,7 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.DSYNC;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.balsa.raft.log.disk.NoSpace;
+import io.balsa.base.disk.NoSpace;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.server.service.health.DiskProbe;
 

@@ -7,8 +7,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
 
-import io.balsa.raft.node.runtime.Lane;
-import io.balsa.raft.node.runtime.ThreadRuntime;
+import io.balsa.base.thread.Lane;
+import io.balsa.base.thread.ThreadRuntime;
 import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.runtime.ServiceRuntime;

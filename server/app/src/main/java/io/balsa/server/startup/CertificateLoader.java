@@ -2,7 +2,7 @@ package io.balsa.server.startup;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.base.thread.OpenResources;
 import io.balsa.server.config.ListenUrl;
 import io.balsa.server.config.Listener;
 import io.balsa.server.config.ServerConfig;

@@ -1,7 +1,7 @@
 package io.balsa.server.startup;
 
+import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.api.admin.AdminService;
 import io.balsa.server.api.admin.DebugService;
 import io.balsa.server.api.admin.ErrorDetails;

@@ -2,8 +2,8 @@ package io.balsa.server.startup;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.node.runtime.OpenResources;
-import io.balsa.raft.transport.protocol.SocketFamily;
+import io.balsa.base.thread.OpenResources;
+import io.balsa.raft.net.protocol.SocketFamily;
 import io.balsa.server.config.ListenUrl;
 import io.balsa.server.config.Listener;
 import io.balsa.server.config.Listener.Purpose;

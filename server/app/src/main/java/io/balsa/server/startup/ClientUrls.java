@@ -3,7 +3,7 @@ package io.balsa.server.startup;
 import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.transport.PeerAddress;
+import io.balsa.raft.net.PeerAddress;
 import io.balsa.server.config.Listener;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.membership.Address;

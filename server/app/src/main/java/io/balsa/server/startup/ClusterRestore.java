@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.kv.store.KvStore.StoreContent;
-import io.balsa.raft.log.disk.FileDisk;
-import io.balsa.raft.transport.Identity;
+import io.balsa.raft.net.Identity;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.process.BackupStores;
 import io.balsa.server.service.backup.ContinuousBackup.BackupLocation;

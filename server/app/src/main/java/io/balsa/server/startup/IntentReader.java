@@ -3,7 +3,7 @@ package io.balsa.server.startup;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.transport.Identity;
+import io.balsa.raft.net.Identity;
 import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.Peer;

@@ -1,6 +1,6 @@
 package io.balsa.server.startup;
 
-import io.balsa.raft.transport.TransportOptions.TransportLimits;
+import io.balsa.raft.net.TransportOptions.TransportLimits;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.Settings;
 import io.balsa.server.service.store.LargestEntry;

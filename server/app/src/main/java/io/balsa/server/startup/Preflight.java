@@ -3,11 +3,11 @@ package io.balsa.server.startup;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.balsa.raft.log.disk.DataDirectory;
-import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.base.disk.Disk;
+import io.balsa.base.thread.OpenResources;
+import io.balsa.raft.log.directory.DataDirectory;
+import io.balsa.raft.net.Identity;
 import io.balsa.raft.spi.DiskFullException;
-import io.balsa.raft.transport.Identity;
 import io.balsa.server.config.Listener;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.process.SocketFile;

@@ -2,6 +2,8 @@ package io.balsa.server.startup;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.thread.OpenResources;
+import io.balsa.base.thread.ThreadRuntime;
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.core.Effect;
 import io.balsa.raft.core.Event;
@@ -9,16 +11,14 @@ import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.net.Identity;
+import io.balsa.raft.net.socket.SocketTransport;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.Observer.SnapshotMerge;
 import io.balsa.raft.node.metrics.Observer.SnapshotSave;
 import io.balsa.raft.node.metrics.Observer.TransferStep;
-import io.balsa.raft.node.runtime.OpenResources;
-import io.balsa.raft.node.runtime.ThreadRuntime;
 import io.balsa.raft.spi.Entry;
-import io.balsa.raft.transport.Identity;
-import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.Settings;

@@ -1,8 +1,8 @@
 package io.balsa.server.startup;
 
 import io.balsa.raft.RaftState;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.Membership;
+import io.balsa.raft.node.member.Node;
 import io.balsa.server.config.ListenUrl;
 import io.balsa.server.config.Listener;
 import io.balsa.server.config.Listener.Purpose;

@@ -1,9 +1,9 @@
 package io.balsa.server.startup;
 
-import io.balsa.raft.log.disk.DataDirectory;
-import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.base.disk.FileDisk;
+import io.balsa.base.thread.OpenResources;
+import io.balsa.raft.log.directory.DataDirectory;
 import io.balsa.raft.log.segment.SegmentedLog;
-import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.server.config.ServerConfig.LogKind;
 import io.balsa.server.service.backup.restore.Salvage;

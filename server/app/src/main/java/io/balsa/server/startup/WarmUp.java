@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 
-import io.balsa.raft.transport.protocol.SocketFamily;
+import io.balsa.raft.net.protocol.SocketFamily;
 import io.balsa.server.net.ClientPort;
 import io.balsa.server.net.ClientPort.Handlers;
 import io.balsa.server.net.grpc.CallCounts;

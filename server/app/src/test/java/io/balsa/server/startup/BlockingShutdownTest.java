@@ -2,7 +2,7 @@ package io.balsa.server.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.base.thread.OpenResources;
 import io.balsa.server.startup.ProcessMachine.BlockingShutdown;
 
 import org.junit.jupiter.api.Test;

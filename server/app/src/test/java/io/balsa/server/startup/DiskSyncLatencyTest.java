@@ -2,10 +2,10 @@ package io.balsa.server.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.disk.DiskFile;
-import io.balsa.raft.log.disk.FileDisk;
-import io.balsa.raft.log.disk.GrowingFile;
+import io.balsa.base.disk.Disk;
+import io.balsa.base.disk.DiskFile;
+import io.balsa.base.disk.FileDisk;
+import io.balsa.base.disk.GrowingFile;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.startup.Preflight.DiskSyncLatency;

@@ -1,5 +1,6 @@
 package io.balsa.cli.backup;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.cli.backup.RestoreCommand.TargetOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.OutputJson;
@@ -8,7 +9,6 @@ import io.balsa.cli.terminal.Table;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.KeyRange;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.server.process.BackupKeyFile;
 import io.balsa.server.service.backup.archive.Archive;
 import io.balsa.server.service.backup.archive.BackupReader;

@@ -1,5 +1,6 @@
 package io.balsa.cli.backup;
 
+import io.balsa.base.text.PrintableText;
 import io.balsa.cli.backup.BackupSource.KeyFileOption;
 import io.balsa.cli.config.ConfigOptions;
 import io.balsa.cli.snapshot.SnapshotCommand.ChecksumOption;
@@ -9,7 +10,6 @@ import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.PointInTime;
-import io.balsa.raft.transport.PrintableText;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;

@@ -2,13 +2,13 @@ package io.balsa.cli.cluster;
 
 import static java.util.Comparator.comparing;
 
+import io.balsa.base.text.PrintableText;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.client.Endpoint;
 import io.balsa.client.admin.ClusterHealth;
 import io.balsa.client.admin.ClusterHealth.Status;
-import io.balsa.raft.transport.PrintableText;
 
 import tools.jackson.databind.node.ObjectNode;
 

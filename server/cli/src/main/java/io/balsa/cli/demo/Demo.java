@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.cli.demo.DemoMember.MemberProcess;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
@@ -16,7 +17,6 @@ import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.admin.AsyncAdmin;
 import io.balsa.client.admin.MemberStatus.Role;
-import io.balsa.raft.log.disk.FileDisk;
 
 import org.jspecify.annotations.Nullable;
 

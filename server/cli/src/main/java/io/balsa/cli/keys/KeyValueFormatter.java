@@ -2,6 +2,7 @@ package io.balsa.cli.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.base.text.PrintableText;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.LeaseIdConverter;
 import io.balsa.cli.terminal.OutputJson;
@@ -11,7 +12,6 @@ import io.balsa.cli.terminal.Terminal;
 import io.balsa.client.Bytes;
 import io.balsa.client.KeyValue;
 import io.balsa.client.KvResponse;
-import io.balsa.raft.transport.PrintableText;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

@@ -1,9 +1,9 @@
 package io.balsa.cli.migrate;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
 import io.balsa.server.service.codec.EtcdMessages;

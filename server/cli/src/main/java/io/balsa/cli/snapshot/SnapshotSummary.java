@@ -1,10 +1,10 @@
 package io.balsa.cli.snapshot;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.ProgressBar;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 

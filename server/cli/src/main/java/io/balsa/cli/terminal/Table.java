@@ -1,6 +1,6 @@
 package io.balsa.cli.terminal;
 
-import io.balsa.raft.transport.PrintableText;
+import io.balsa.base.text.PrintableText;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.kv.store.files.Checkpoint;
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;

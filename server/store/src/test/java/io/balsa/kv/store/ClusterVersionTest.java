@@ -3,9 +3,9 @@ package io.balsa.kv.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.base.disk.MemoryDisk;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command.RaiseVersion;
-import io.balsa.raft.log.disk.MemoryDisk;
 
 import org.junit.jupiter.api.Test;
 

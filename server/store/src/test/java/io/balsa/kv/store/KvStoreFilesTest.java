@@ -1,10 +1,10 @@
 package io.balsa.kv.store;
 
+import io.balsa.base.disk.Disk;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.kv.store.model.Operation;
-import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.testkit.contract.StateFilesContract;
 
 import java.nio.ByteBuffer;

@@ -2,6 +2,7 @@ package io.balsa.kv.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.base.disk.MemoryDisk;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
@@ -10,7 +11,6 @@ import io.balsa.kv.store.model.LazyResult;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.SessionSerial.SessionLimits;
-import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.testkit.contract.StateMachineContract;
 
 import org.jspecify.annotations.Nullable;

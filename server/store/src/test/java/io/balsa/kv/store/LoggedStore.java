@@ -1,5 +1,6 @@
 package io.balsa.kv.store;
 
+import io.balsa.base.disk.MemoryDisk;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.Bytes;
@@ -17,7 +18,6 @@ import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.SessionSerial.SessionLimits;
 import io.balsa.kv.store.mvcc.KeyChangeLog.CompactedRevisionException;
-import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.model.EntryId;
 
 import org.jspecify.annotations.Nullable;

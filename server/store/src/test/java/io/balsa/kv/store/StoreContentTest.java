@@ -2,13 +2,13 @@ package io.balsa.kv.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.base.disk.MemoryDisk;
 import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.raft.log.disk.MemoryDisk;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,5 +1,6 @@
 package io.balsa.simulator.cluster;
 
+import io.balsa.base.disk.MemoryDisk;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.auth.AuthState;
@@ -12,7 +13,6 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.kv.store.mvcc.KeyChangeLog.CompactedRevisionException;
-import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.spi.Entry;

@@ -1,13 +1,13 @@
 package io.balsa.simulator.cluster;
 
+import io.balsa.base.disk.Disk;
+import io.balsa.base.disk.MemoryDisk;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.SessionSerial.SessionLimits;
-import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.testkit.world.NetworkConditions;
 import io.balsa.raft.testkit.world.SimulatedNetwork;
 import io.balsa.raft.testkit.world.Trace;

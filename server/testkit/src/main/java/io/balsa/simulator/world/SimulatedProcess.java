@@ -1,6 +1,6 @@
 package io.balsa.simulator.world;
 
-import io.balsa.raft.node.runtime.Lane;
+import io.balsa.base.thread.Lane;
 import io.balsa.raft.testkit.world.SimulatedRuntime;
 import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.runtime.Scheduler;

@@ -7,9 +7,9 @@ import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.RaftNode;
 import io.balsa.raft.RequestOptions;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.member.Node;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

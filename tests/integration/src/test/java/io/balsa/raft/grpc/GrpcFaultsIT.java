@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerTransport.Link;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerTransport.Link;
+import io.balsa.raft.net.socket.SocketTransport;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.testkit.contract.NetworkFaultsContract;
 import io.balsa.raft.testkit.network.LoopbackNetwork;
 import io.balsa.raft.testkit.network.Mailbox;
-import io.balsa.raft.transport.socket.SocketTransport;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

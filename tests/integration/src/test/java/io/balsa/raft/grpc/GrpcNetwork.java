@@ -1,14 +1,14 @@
 package io.balsa.raft.grpc;
 
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.net.Identity;
+import io.balsa.raft.net.PeerAddress;
+import io.balsa.raft.net.TransportOptions;
+import io.balsa.raft.net.TransportOptions.TransportLimits;
+import io.balsa.raft.net.TransportOptions.TransportTiming;
+import io.balsa.raft.net.socket.SocketTransport;
 import io.balsa.raft.testkit.network.FaultProxy;
 import io.balsa.raft.testkit.network.LoopbackNetwork;
-import io.balsa.raft.transport.Identity;
-import io.balsa.raft.transport.PeerAddress;
-import io.balsa.raft.transport.TransportOptions;
-import io.balsa.raft.transport.TransportOptions.TransportLimits;
-import io.balsa.raft.transport.TransportOptions.TransportTiming;
-import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.tls.Credentials;
 
 import org.jspecify.annotations.Nullable;

@@ -8,12 +8,12 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerTransport.Link;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerTransport.Link;
+import io.balsa.raft.net.socket.SocketTransport;
 import io.balsa.raft.testkit.certificate.TestAuthority;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.testkit.network.Mailbox;
-import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.tls.Credentials;
 
 import org.jspecify.annotations.Nullable;

@@ -4,10 +4,10 @@ import static io.balsa.raft.testkit.contract.Polling.until;
 
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.net.Identity;
+import io.balsa.raft.net.socket.SocketTransport;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.testkit.network.Mailbox;
-import io.balsa.raft.transport.Identity;
-import io.balsa.raft.transport.socket.SocketTransport;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

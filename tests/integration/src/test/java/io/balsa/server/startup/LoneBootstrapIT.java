@@ -2,7 +2,7 @@ package io.balsa.server.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.service.lifecycle.Supervisor.PeerNetwork;

@@ -4,7 +4,7 @@ import static java.nio.file.StandardOpenOption.DSYNC;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.base.disk.FileDisk;
 import io.balsa.scenarios.Cluster;
 import io.balsa.scenarios.MemberProcess;
 import io.balsa.scenarios.disk.LoopDisk;

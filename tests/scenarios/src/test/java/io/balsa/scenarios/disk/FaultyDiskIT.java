@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.base.disk.FileDisk;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.scenarios.Cluster;
 import io.balsa.scenarios.MemberHttpClient;

@@ -3,7 +3,7 @@ package io.balsa.scenarios.disk;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
-import io.balsa.raft.log.disk.NoSpace;
+import io.balsa.base.disk.NoSpace;
 import io.balsa.scenarios.MemberProcess;
 import io.balsa.scenarios.ShellCommand;
 

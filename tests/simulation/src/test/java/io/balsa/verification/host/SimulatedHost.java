@@ -2,6 +2,8 @@ package io.balsa.verification.host;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.disk.Disk;
+import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.RaftNode;
@@ -13,15 +15,13 @@ import io.balsa.raft.host.HostSetup;
 import io.balsa.raft.host.HostSetup.HostDisk;
 import io.balsa.raft.host.ReplicaDriver;
 import io.balsa.raft.host.RunningHost;
-import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.options.SnapshotOptions;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
-import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.fault.FaultTarget;

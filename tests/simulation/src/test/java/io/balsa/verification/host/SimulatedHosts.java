@@ -9,7 +9,7 @@ import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.spi.RecoveredLog;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.fault.FaultTarget;

@@ -1,14 +1,14 @@
 package io.balsa.verification.race;
 
-import io.balsa.raft.node.runtime.Lane;
-import io.balsa.raft.node.runtime.NodeRuntime;
+import io.balsa.base.thread.Lane;
+import io.balsa.base.thread.LaneRuntime;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// One lane, which runs on the thread that a scenario chooses. A thread of its own would multiply
 /// the interleavings before and after the hand-over. The clock stands still, so that no timer hides
 /// a lost wake-up.
-public final class CheckedLane implements NodeRuntime, Lane {
+public final class CheckedLane implements LaneRuntime, Lane {
     private final AtomicBoolean isDue = new AtomicBoolean();
     private Runnable task = () -> {};
 

@@ -3,6 +3,7 @@ package io.balsa.verification.race;
 import static io.balsa.verification.race.RaceCheck.check;
 import static io.balsa.verification.race.RaceCheck.inParallel;
 
+import io.balsa.base.disk.MemoryDisk;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.codec.CommandFormat;
@@ -12,7 +13,6 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
-import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.model.EntryId;
 
 import java.util.ArrayList;

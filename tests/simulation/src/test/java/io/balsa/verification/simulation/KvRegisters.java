@@ -1,5 +1,6 @@
 package io.balsa.verification.simulation;
 
+import io.balsa.base.disk.Disk;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.codec.CommandFormat;
@@ -14,7 +15,6 @@ import io.balsa.raft.Digesting;
 import io.balsa.raft.Incremental;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.StateView;
-import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.machine.PrefixedFiles;
 import io.balsa.raft.spi.StateFiles;

@@ -2,11 +2,11 @@ package io.balsa.verification.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.base.disk.Disk;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.model.EntryId;
 
 import org.junit.jupiter.api.Tag;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.balsa.base.disk.Disk;
+import io.balsa.base.disk.DiskFile;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.codec.CommandFormat;
@@ -15,8 +17,6 @@ import io.balsa.kv.store.files.TolerantDisk;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.Operation;
-import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.disk.DiskFile;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchIOException;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.disk.MemoryDisk;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.files.Checkpoint;
 import io.balsa.kv.store.files.OtherFiles;
@@ -16,7 +17,6 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
-import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.testkit.world.ReadFaults;

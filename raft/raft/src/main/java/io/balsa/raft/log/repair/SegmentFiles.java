@@ -1,8 +1,8 @@
 package io.balsa.raft.log.repair;
 
+import io.balsa.base.disk.Disk;
 import io.balsa.raft.log.MembershipFormat;
-import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.disk.QuarantinedFiles;
+import io.balsa.raft.log.directory.QuarantinedFiles;
 import io.balsa.raft.log.segment.IntactEntries;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.model.Ballot;

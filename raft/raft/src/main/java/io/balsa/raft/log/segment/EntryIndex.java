@@ -2,7 +2,7 @@ package io.balsa.raft.log.segment;
 
 import static io.balsa.raft.core.Check.check;
 
-import io.balsa.raft.log.disk.DiskFile;
+import io.balsa.base.disk.DiskFile;
 import io.balsa.raft.log.segment.RecordHeader.RecordKind;
 import io.balsa.raft.spi.Entry;
 

@@ -1,8 +1,8 @@
 package io.balsa.raft.log.segment;
 
-import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.disk.DiskFile;
-import io.balsa.raft.log.disk.QuarantinedFiles;
+import io.balsa.base.disk.Disk;
+import io.balsa.base.disk.DiskFile;
+import io.balsa.raft.log.directory.QuarantinedFiles;
 import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.raft.spi.Entry;
 

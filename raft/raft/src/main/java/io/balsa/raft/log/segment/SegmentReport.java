@@ -1,6 +1,6 @@
 package io.balsa.raft.log.segment;
 
-import io.balsa.raft.log.disk.Disk;
+import io.balsa.base.disk.Disk;
 import io.balsa.raft.spi.CorruptLogException;
 
 import org.jspecify.annotations.Nullable;

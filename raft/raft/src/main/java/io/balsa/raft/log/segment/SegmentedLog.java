@@ -2,8 +2,8 @@ package io.balsa.raft.log.segment;
 
 import static io.balsa.raft.core.Check.check;
 
-import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.disk.QuarantinedFiles;
+import io.balsa.base.disk.Disk;
+import io.balsa.raft.log.directory.QuarantinedFiles;
 import io.balsa.raft.log.segment.Frame.FrameContent;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.CorruptLogException;

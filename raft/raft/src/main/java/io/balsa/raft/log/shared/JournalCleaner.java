@@ -2,7 +2,7 @@ package io.balsa.raft.log.shared;
 
 import static io.balsa.raft.core.Check.check;
 
-import io.balsa.raft.log.disk.Disk;
+import io.balsa.base.disk.Disk;
 import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.spi.Entry;

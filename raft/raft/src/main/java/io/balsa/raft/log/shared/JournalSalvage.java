@@ -1,7 +1,7 @@
 package io.balsa.raft.log.shared;
 
+import io.balsa.base.disk.Disk;
 import io.balsa.raft.log.MembershipFormat;
-import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.segment.IntactEntries;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.shared.GroupIndex.GroupState;

@@ -2,8 +2,8 @@ package io.balsa.raft.log.shared;
 
 import static io.balsa.raft.core.Check.check;
 
-import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.disk.QuarantinedFiles;
+import io.balsa.base.disk.Disk;
+import io.balsa.raft.log.directory.QuarantinedFiles;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.shared.GroupIndex.GroupState;
 import io.balsa.raft.model.Ballot;

@@ -11,7 +11,7 @@ import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipEntry;
-import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.node.digest.EntriesDigest;
 import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.metrics.Observer;

@@ -2,11 +2,11 @@ package io.balsa.raft.node.apply;
 
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
+import io.balsa.raft.net.PeerMessage.AppliedDigest;
+import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.DivergedException;
 import io.balsa.raft.node.MemberLogger;
 import io.balsa.raft.node.NodeDriver;
-import io.balsa.raft.node.PeerMessage.AppliedDigest;
-import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.monitor.CounterRecorder;

@@ -1,14 +1,14 @@
 package io.balsa.raft.node.apply;
 
+import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.node.monitor.CounterRecorder;
-import io.balsa.raft.node.runtime.NodeRuntime;
 
 import java.util.List;
 
 /// Completes futures on behalf of the event loop: rejections and awaited states. Callbacks run on
 /// other threads, because the event loop must never block.
-public record FutureCompleter(CounterRecorder counterRecorder, NodeRuntime runtime) {
+public record FutureCompleter(CounterRecorder counterRecorder, LaneRuntime runtime) {
     /// Completes one future asynchronously.
     public void complete(Runnable completion) {
         runtime.callBack(completion);

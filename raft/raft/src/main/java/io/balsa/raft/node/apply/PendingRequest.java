@@ -1,9 +1,9 @@
 package io.balsa.raft.node.apply;
 
+import io.balsa.base.thread.Callbacks;
 import io.balsa.raft.Applied;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.runtime.Callbacks;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.balsa.raft.node.apply;
 
-import io.balsa.raft.node.runtime.NodeRuntime;
+import io.balsa.base.thread.LaneRuntime;
 
 /// The time that one run of the [Applier] may take before it gives its thread to other groups.
 /// Reads have a slice of their own, so that slow commands do not starve them. Confined to the apply
@@ -11,7 +11,7 @@ final class TimeSlice {
     /// While entries are fast, the clock is read only once in this many.
     private static final int ENTRIES_PER_CHECK_MAX = 16;
 
-    private final NodeRuntime clock;
+    private final LaneRuntime clock;
     private long end;
     private long checkedAt;
     private int entriesPerCheck = 1;
@@ -19,7 +19,7 @@ final class TimeSlice {
     private long readNanos;
     private long readsBegunAt;
 
-    TimeSlice(NodeRuntime clock) {
+    TimeSlice(LaneRuntime clock) {
         this.clock = clock;
     }
 

@@ -4,8 +4,8 @@ import io.balsa.raft.core.Message.AppendEntries;
 import io.balsa.raft.core.Message.CommitNotice;
 import io.balsa.raft.core.Message.ReadIndex;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerTransport;
 
 import java.util.Map;
 import java.util.Set;

@@ -1,14 +1,14 @@
 package io.balsa.raft.node.loop;
 
+import io.balsa.base.thread.Lane;
 import io.balsa.raft.core.Effect.Send;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.MemberLogger;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.monitor.NodeMetrics;
-import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;

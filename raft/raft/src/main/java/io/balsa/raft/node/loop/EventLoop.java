@@ -1,5 +1,6 @@
 package io.balsa.raft.node.loop;
 
+import io.balsa.base.thread.FailFastRuntime;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftState.ApplyState;
 import io.balsa.raft.core.Effect;
@@ -15,8 +16,8 @@ import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.node.NodeDriver;
-import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.ApplyMonitor;
@@ -28,7 +29,6 @@ import io.balsa.raft.node.monitor.RoundTrips;
 import io.balsa.raft.node.monitor.StageTimer;
 import io.balsa.raft.node.read.PendingReads;
 import io.balsa.raft.node.read.StatePublisher;
-import io.balsa.raft.node.runtime.FailFastRuntime;
 import io.balsa.raft.spi.Entry;
 
 import org.jspecify.annotations.Nullable;

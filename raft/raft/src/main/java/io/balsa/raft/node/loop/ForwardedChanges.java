@@ -8,11 +8,11 @@ import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.PeerMessage.ChangeOutcome;
-import io.balsa.raft.node.PeerMessage.ChangeRequest;
-import io.balsa.raft.node.PeerMessage.ChangeResponse;
-import io.balsa.raft.node.PeerMessage.GroupChange;
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.net.PeerMessage.ChangeOutcome;
+import io.balsa.raft.net.PeerMessage.ChangeRequest;
+import io.balsa.raft.net.PeerMessage.ChangeResponse;
+import io.balsa.raft.net.PeerMessage.GroupChange;
+import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.apply.RejectionExceptions;
 
 import java.util.LinkedHashMap;

@@ -1,13 +1,13 @@
 package io.balsa.raft.node.loop;
 
+import io.balsa.base.thread.Callbacks;
+import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.DivergenceCheck;
-import io.balsa.raft.node.runtime.Callbacks;
-import io.balsa.raft.node.runtime.NodeRuntime;
 import io.balsa.raft.node.snapshot.SnapshotLanes;
 
 import org.slf4j.Logger;
@@ -46,7 +46,7 @@ record Lanes<R>(
 
     /// Stops the lanes that run the application's code. Completes when that has returned, maybe
     /// never.
-    CompletableFuture<?> closeApplication(NodeRuntime runtime) {
+    CompletableFuture<?> closeApplication(LaneRuntime runtime) {
         divergence.close();
         var end = runtime.now() + APPLY_GRACE_NANOS;
         applier.stop(() -> runtime.now() >= end);

@@ -8,8 +8,8 @@ import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipEntry;
-import io.balsa.raft.node.PeerMessage.ChangeOutcome;
-import io.balsa.raft.node.PeerMessage.GroupChange;
+import io.balsa.raft.net.PeerMessage.ChangeOutcome;
+import io.balsa.raft.net.PeerMessage.GroupChange;
 import io.balsa.raft.node.apply.FutureCompleter;
 import io.balsa.raft.node.apply.RejectionExceptions;
 

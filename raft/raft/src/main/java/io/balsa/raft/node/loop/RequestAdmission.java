@@ -1,5 +1,6 @@
 package io.balsa.raft.node.loop;
 
+import io.balsa.base.time.Nanos;
 import io.balsa.raft.Applied;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftException;
@@ -13,7 +14,6 @@ import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.monitor.CounterRecorder;
 import io.balsa.raft.node.options.NodeLimits;
-import io.balsa.raft.node.runtime.Nanos;
 
 import org.jspecify.annotations.Nullable;
 

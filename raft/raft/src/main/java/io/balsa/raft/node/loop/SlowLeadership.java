@@ -6,8 +6,8 @@ import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.FollowerProgress;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.node.MemberLogger;
-import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.monitor.RoundTrips;
 
 import org.jspecify.annotations.Nullable;

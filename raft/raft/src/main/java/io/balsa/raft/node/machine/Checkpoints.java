@@ -7,10 +7,10 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.balsa.base.disk.FileDisk;
+import io.balsa.base.disk.FileStatus;
 import io.balsa.raft.Checkpointing;
 import io.balsa.raft.StateView;
-import io.balsa.raft.log.disk.FileDisk;
-import io.balsa.raft.log.disk.FileStatus;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.machine.Machine.StorageFault;
 import io.balsa.raft.spi.StateFiles;

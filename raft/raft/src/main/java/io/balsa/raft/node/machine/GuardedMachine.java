@@ -2,6 +2,7 @@ package io.balsa.raft.node.machine;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.thread.Callbacks;
 import io.balsa.raft.Batching;
 import io.balsa.raft.Checkpointing;
 import io.balsa.raft.Digesting;
@@ -15,7 +16,6 @@ import io.balsa.raft.StateDigest;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.runtime.Callbacks;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.StateFiles;
 

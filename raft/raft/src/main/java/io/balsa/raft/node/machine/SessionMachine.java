@@ -1,12 +1,12 @@
 package io.balsa.raft.node.machine;
 
+import io.balsa.base.thread.Callbacks;
 import io.balsa.raft.ExactlyOnce;
 import io.balsa.raft.Incremental;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RequestId;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.runtime.Callbacks;
 import io.balsa.raft.node.session.SessionTable;
 import io.balsa.raft.node.session.SessionTable.SessionState;
 import io.balsa.raft.spi.Entry;

@@ -1,5 +1,6 @@
 package io.balsa.raft.node.monitor;
 
+import io.balsa.base.metrics.Histogram;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.core.Effect;
 import io.balsa.raft.core.Event;
@@ -7,9 +8,8 @@ import io.balsa.raft.core.Message;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerTransport;
-import io.balsa.raft.node.metrics.Histogram;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.spi.Entry;

@@ -3,8 +3,8 @@ package io.balsa.raft.node.monitor;
 import io.balsa.raft.RaftState.Slowness;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerTransport;
 
 import org.jspecify.annotations.Nullable;
 

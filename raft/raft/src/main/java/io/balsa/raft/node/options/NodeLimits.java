@@ -1,6 +1,7 @@
 package io.balsa.raft.node.options;
 
-import io.balsa.raft.node.runtime.Nanos;
+import io.balsa.base.time.Nanos;
+import io.balsa.raft.net.PeerMessage;
 
 import java.time.Duration;
 
@@ -33,7 +34,7 @@ public record NodeLimits(
 
     /// The approximate memory overhead of an entry. The byte limits include it, so that many small
     /// entries count too.
-    public static final long ENTRY_BYTES = 128;
+    public static final long ENTRY_BYTES = PeerMessage.ENTRY_BYTES;
 
     public static final NodeLimits DEFAULT =
             new NodeLimits(

@@ -2,11 +2,11 @@ package io.balsa.raft.node.read;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.balsa.base.thread.Callbacks;
+import io.balsa.base.thread.Lane;
+import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.Subscription;
-import io.balsa.raft.node.runtime.Callbacks;
-import io.balsa.raft.node.runtime.Lane;
-import io.balsa.raft.node.runtime.NodeRuntime;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 public final class StateListeners {
     private static final Logger LOG = LoggerFactory.getLogger(StateListeners.class);
 
-    private final NodeRuntime runtime;
+    private final LaneRuntime runtime;
     private final Supplier<RaftState> latest;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
@@ -67,7 +67,7 @@ public final class StateListeners {
         }
     }
 
-    StateListeners(NodeRuntime runtime, Supplier<RaftState> latest) {
+    StateListeners(LaneRuntime runtime, Supplier<RaftState> latest) {
         this.runtime = runtime;
         this.latest = latest;
     }

@@ -3,6 +3,7 @@ package io.balsa.raft.node.snapshot;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.base.time.Nanos;
 import io.balsa.raft.Incremental;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
@@ -11,7 +12,6 @@ import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.Observer.SnapshotMerge;
 import io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure;
 import io.balsa.raft.node.options.SnapshotOptions.MergePolicy;
-import io.balsa.raft.node.runtime.Nanos;
 import io.balsa.raft.node.snapshot.InstallFailure.LogFields;
 import io.balsa.raft.node.snapshot.SnapshotBuilder.StoppableOutput;
 

@@ -1,9 +1,9 @@
 package io.balsa.raft.node.snapshot;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerMessage.Block;
-import io.balsa.raft.node.PeerMessage.BlockRequest;
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.net.PeerMessage.Block;
+import io.balsa.raft.net.PeerMessage.BlockRequest;
+import io.balsa.raft.net.PeerTransport;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.balsa.raft.node.snapshot;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerMessage.BlockRequest;
+import io.balsa.raft.net.PeerMessage.BlockRequest;
 import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.spi.StateFiles.File;
 

@@ -2,8 +2,8 @@ package io.balsa.raft.node.snapshot;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.Membership;

@@ -2,6 +2,8 @@ package io.balsa.raft.node.snapshot;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.balsa.base.thread.Callbacks;
+import io.balsa.base.time.Nanos;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.StateView;
 import io.balsa.raft.core.Event;
@@ -15,8 +17,6 @@ import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.Observer.SnapshotSave;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
-import io.balsa.raft.node.runtime.Callbacks;
-import io.balsa.raft.node.runtime.Nanos;
 import io.balsa.raft.spi.EntrySizeTable;
 
 import org.jspecify.annotations.Nullable;

@@ -1,14 +1,14 @@
 package io.balsa.raft.node.snapshot;
 
+import io.balsa.base.thread.Lane;
+import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.Incremental;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.metrics.Observer;
-import io.balsa.raft.node.runtime.Lane;
-import io.balsa.raft.node.runtime.NodeRuntime;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ public final class SnapshotLanes {
     private final SnapshotBuilder builder;
     private final @Nullable BackgroundMerge merge;
     private final SnapshotTransferLane traffic;
-    private final NodeRuntime runtime;
+    private final LaneRuntime runtime;
     private final Observer observer;
     private final Runnable consider;
     private final Lane lane;

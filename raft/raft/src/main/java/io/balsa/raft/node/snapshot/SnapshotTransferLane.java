@@ -1,20 +1,20 @@
 package io.balsa.raft.node.snapshot;
 
+import io.balsa.base.thread.Lane;
+import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftState.SnapshotTransfer;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerMessage.Block;
-import io.balsa.raft.node.PeerMessage.BlockRequest;
-import io.balsa.raft.node.PeerMessage.SnapshotAck;
-import io.balsa.raft.node.PeerMessage.SnapshotOffer;
-import io.balsa.raft.node.PeerMessage.SnapshotProbe;
-import io.balsa.raft.node.PeerMessage.SnapshotRequest;
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerMessage.Block;
+import io.balsa.raft.net.PeerMessage.BlockRequest;
+import io.balsa.raft.net.PeerMessage.SnapshotAck;
+import io.balsa.raft.net.PeerMessage.SnapshotOffer;
+import io.balsa.raft.net.PeerMessage.SnapshotProbe;
+import io.balsa.raft.net.PeerMessage.SnapshotRequest;
+import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.runtime.Lane;
-import io.balsa.raft.node.runtime.NodeRuntime;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ public final class SnapshotTransferLane {
     private final SnapshotSender sender;
     private final SnapshotReceiver receiver;
     private final Lane lane;
-    private final NodeRuntime runtime;
+    private final LaneRuntime runtime;
     private boolean hasFailed;
     private volatile boolean isClosed;
 

@@ -2,7 +2,7 @@ package io.balsa.raft.log.segment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.base.disk.FileDisk;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogWrite;

@@ -3,7 +3,7 @@ package io.balsa.raft.log.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.base.disk.FileDisk;
 import io.balsa.raft.spi.CorruptLogException;
 
 import org.junit.jupiter.api.Test;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.Consistency;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.node.LocalGroup;
 import io.balsa.raft.node.ManualRuntime;
+import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.options.NodeLimits;
 
 import org.junit.jupiter.api.AfterEach;

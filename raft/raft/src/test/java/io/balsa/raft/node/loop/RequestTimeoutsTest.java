@@ -2,10 +2,10 @@ package io.balsa.raft.node.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.base.thread.ThreadRuntime;
 import io.balsa.raft.node.apply.FutureCompleter;
 import io.balsa.raft.node.apply.PendingRequest;
 import io.balsa.raft.node.monitor.CounterRecorder;
-import io.balsa.raft.node.runtime.ThreadRuntime;
 
 import org.junit.jupiter.api.Test;
 

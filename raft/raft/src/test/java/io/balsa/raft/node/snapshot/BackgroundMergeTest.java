@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.raft.Incremental;
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.snapshot.OpenSnapshot;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotStore;

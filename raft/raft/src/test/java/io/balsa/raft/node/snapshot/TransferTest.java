@@ -12,16 +12,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.raft.core.Event;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerMessage.Block;
-import io.balsa.raft.node.PeerMessage.BlockRequest;
-import io.balsa.raft.node.PeerMessage.SnapshotAck;
-import io.balsa.raft.node.PeerMessage.SnapshotOffer;
+import io.balsa.raft.net.PeerMessage.Block;
+import io.balsa.raft.net.PeerMessage.BlockRequest;
+import io.balsa.raft.net.PeerMessage.SnapshotAck;
+import io.balsa.raft.net.PeerMessage.SnapshotOffer;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
 import io.balsa.raft.node.snapshot.TransferGroup.Member;
 import io.balsa.raft.node.snapshot.TransferGroup.Sent;

@@ -6,11 +6,11 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipChange;
 import io.balsa.raft.model.MembershipEntry;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerMessage.ChangeOutcome;
-import io.balsa.raft.node.PeerMessage.ChangeRequest;
-import io.balsa.raft.node.PeerMessage.ChangeResponse;
-import io.balsa.raft.node.PeerMessage.GroupChange;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerMessage.ChangeOutcome;
+import io.balsa.raft.net.PeerMessage.ChangeRequest;
+import io.balsa.raft.net.PeerMessage.ChangeResponse;
+import io.balsa.raft.net.PeerMessage.GroupChange;
 
 import java.util.ArrayList;
 import java.util.List;

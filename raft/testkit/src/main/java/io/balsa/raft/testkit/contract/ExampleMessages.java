@@ -16,7 +16,7 @@ import io.balsa.raft.model.LogSlice;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipEntry;
-import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.StateFiles;
 

@@ -8,8 +8,8 @@ import static java.util.Collections.frequency;
 
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerTransport.Link;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerTransport.Link;
 import io.balsa.raft.testkit.network.LoopbackNetwork;
 import io.balsa.raft.testkit.network.Mailbox;
 

@@ -5,7 +5,7 @@ import static io.balsa.raft.testkit.contract.SnapshotWorkload.latest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.log.disk.Disk;
+import io.balsa.base.disk.Disk;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.spi.DiskFullException;

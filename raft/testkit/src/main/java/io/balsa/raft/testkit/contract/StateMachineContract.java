@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.raft.Checkpointing;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.machine.CheckedStateMachine;
 import io.balsa.raft.node.machine.Machine;

@@ -3,9 +3,9 @@ package io.balsa.raft.testkit.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerTransport;
-import io.balsa.raft.node.PeerTransport.Receiver;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerTransport;
+import io.balsa.raft.net.PeerTransport.Receiver;
 import io.balsa.raft.testkit.network.Mailbox;
 
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package io.balsa.raft.testkit.contract;
 
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerTransport.Link;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerTransport.Link;
 import io.balsa.raft.testkit.network.Mailbox;
 import io.balsa.raft.testkit.network.TransportNetwork;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerTransport.Link;
+import io.balsa.raft.net.PeerTransport.Link;
 import io.balsa.raft.testkit.network.Mailbox;
 
 import org.junit.jupiter.api.Test;

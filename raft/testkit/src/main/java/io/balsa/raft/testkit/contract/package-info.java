@@ -4,8 +4,8 @@
 /// [SnapshotStoreCrashContract] for a [io.balsa.raft.log.snapshot.SnapshotStore],
 /// [StateMachineContract] for a [io.balsa.raft.StateMachine], [DurableStateMachineContract] for one
 /// that persists its state, [StateFilesContract] for one whose snapshots refer to files,
-/// [TransportContract] for a [io.balsa.raft.node.PeerTransport], and [NetworkFaultsContract] for
-/// one over sockets.
+/// [TransportContract] for a [io.balsa.raft.net.PeerTransport], and [NetworkFaultsContract] for one
+/// over sockets.
 ///
 /// The tests of OpenRaft's storage suite, and their counterparts here:
 ///

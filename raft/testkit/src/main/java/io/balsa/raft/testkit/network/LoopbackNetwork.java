@@ -3,7 +3,7 @@ package io.balsa.raft.testkit.network;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.net.PeerTransport;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package io.balsa.raft.testkit.network;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerTransport.Receiver;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerTransport.Receiver;
 
 import java.util.Collection;
 import java.util.List;

@@ -4,8 +4,8 @@ import static io.balsa.raft.core.Check.check;
 
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerTransport;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

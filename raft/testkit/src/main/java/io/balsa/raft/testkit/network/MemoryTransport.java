@@ -2,7 +2,7 @@ package io.balsa.raft.testkit.network;
 
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.net.PeerTransport;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.balsa.raft.testkit.network;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.net.PeerTransport;
 
 /// The transports that a `TransportContract` tests. All members know each other. The test that
 /// created the network closes everything.

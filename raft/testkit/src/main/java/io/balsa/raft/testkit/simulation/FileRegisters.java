@@ -1,7 +1,7 @@
 package io.balsa.raft.testkit.simulation;
 
+import io.balsa.base.disk.Disk;
 import io.balsa.raft.StateView;
-import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.testkit.history.Register.Action;

@@ -2,8 +2,8 @@ package io.balsa.raft.testkit.simulation;
 
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftException;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.member.Node;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.history.History;
 import io.balsa.raft.testkit.history.Register.Action;

@@ -5,7 +5,7 @@ import io.balsa.raft.model.FollowerProgress.Phase;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.testkit.checker.PropertyChecker;
 import io.balsa.raft.testkit.fault.FaultTarget;
 import io.balsa.raft.testkit.world.DriftingClock;

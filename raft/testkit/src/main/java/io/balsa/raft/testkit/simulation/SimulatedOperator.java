@@ -1,8 +1,8 @@
 package io.balsa.raft.testkit.simulation;
 
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.member.Node;
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.raft.testkit.world.SimulatedTime;
 

@@ -2,18 +2,18 @@ package io.balsa.raft.testkit.simulation;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.disk.Disk;
+import io.balsa.base.disk.FileDisk;
+import io.balsa.base.thread.Callbacks;
 import io.balsa.raft.Checkpointing;
 import io.balsa.raft.Incremental;
 import io.balsa.raft.RequestId;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
-import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.machine.PrefixedFiles;
-import io.balsa.raft.node.runtime.Callbacks;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.testkit.checker.Violation;

@@ -2,7 +2,7 @@ package io.balsa.raft.testkit.world;
 
 import io.balsa.raft.core.Message;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.spi.Entry;
 
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package io.balsa.raft.testkit.world;
 
-import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.disk.DiskFile;
-import io.balsa.raft.log.disk.GrowingFile;
+import io.balsa.base.disk.Disk;
+import io.balsa.base.disk.DiskFile;
+import io.balsa.base.disk.GrowingFile;
 import io.balsa.raft.spi.DiskFullException;
 
 import java.io.IOException;
@@ -216,7 +216,7 @@ public final class SimulatedDisk implements Disk {
     /// Decides whether the failure before the next [#powerOn()] ends only the process, like `kill
     /// -9`. The next process then reads unsynced data from the page cache, and cannot tell that a
     /// power failure may still take it. Names are durable either way, because
-    /// [io.balsa.raft.log.disk.FileDisk#open] syncs them.
+    /// [io.balsa.base.disk.FileDisk#open] syncs them.
     public void keepPageCache(boolean isKept) {
         keepsPageCache = isKept;
     }

@@ -2,8 +2,8 @@ package io.balsa.raft.testkit.world;
 
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerTransport;
 
 /// The link of a member to a [SimulatedNetwork], until its process ends.
 final class SimulatedLink implements PeerTransport.Link {

@@ -6,8 +6,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerTransport;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.balsa.raft.testkit.world;
 
-import io.balsa.raft.node.runtime.Lane;
-import io.balsa.raft.node.runtime.NodeRuntime;
+import io.balsa.base.thread.Lane;
+import io.balsa.base.thread.LaneRuntime;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,7 +10,7 @@ import java.util.Queue;
 import java.util.random.RandomGenerator;
 
 /// A process on a [SimulatedMachine], from its start to its end. It can be paused and can crash.
-public final class SimulatedRuntime implements NodeRuntime {
+public final class SimulatedRuntime implements LaneRuntime {
     private final SimulatedMachine machine;
     private final SimulatedTime time;
     private final RandomGenerator random;

@@ -1,8 +1,8 @@
 package io.balsa.raft.testkit.contract;
 
+import io.balsa.base.disk.Disk;
 import io.balsa.raft.Durable;
 import io.balsa.raft.StateView;
-import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.model.EntryId;
 
 import java.io.ByteArrayInputStream;

@@ -1,6 +1,6 @@
 package io.balsa.raft.testkit.contract;
 
-import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.base.disk.FileDisk;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 

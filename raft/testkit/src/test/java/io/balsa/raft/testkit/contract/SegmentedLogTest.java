@@ -1,6 +1,6 @@
 package io.balsa.raft.testkit.contract;
 
-import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.base.disk.FileDisk;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.spi.LogStore;
 

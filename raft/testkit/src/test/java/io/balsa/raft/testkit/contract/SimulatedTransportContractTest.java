@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.testkit.network.TransportNetwork;
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.raft.testkit.world.DriftingClock;

@@ -6,13 +6,13 @@ import io.balsa.raft.RaftException;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.MemoryLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerTransport;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.metrics.Observer;
 
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.balsa.server.api.binding;
 
+import io.balsa.base.text.RateLimitedLog;
 import io.balsa.kv.store.model.ValueUnavailableException;
-import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.server.net.grpc.CallErrorInterceptor;
 import io.balsa.server.net.grpc.GrpcCalls;
 import io.balsa.server.service.admission.WorkClass;

@@ -2,7 +2,7 @@ package io.balsa.server.api.gateway;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.transport.RateLimitedLog;
+import io.balsa.base.text.RateLimitedLog;
 import io.balsa.server.api.gateway.InProcessCall.Service;
 import io.balsa.server.api.gateway.ResponseWriter.JsonEncoding;
 import io.balsa.server.net.grpc.CallErrorInterceptor;

@@ -1,6 +1,6 @@
 package io.balsa.server.net.grpc;
 
-import io.balsa.raft.node.metrics.Histogram;
+import io.balsa.base.metrics.Histogram;
 import io.grpc.BindableService;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;

@@ -2,8 +2,8 @@ package io.balsa.server.net.grpc;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 
+import io.balsa.base.text.RateLimitedLog;
 import io.balsa.kv.store.model.Problem;
-import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.wire.etcd.KVGrpc;
 import io.grpc.BindableService;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.raft.transport.RateLimitedLog;
+import io.balsa.base.text.RateLimitedLog;
 import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.netty.buffer.ByteBuf;

@@ -2,9 +2,9 @@ package io.balsa.server.startup.directory;
 
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.balsa.raft.log.disk.DataDirectory;
-import io.balsa.raft.log.disk.FileDisk;
-import io.balsa.raft.log.disk.FileStatus;
+import io.balsa.base.disk.FileDisk;
+import io.balsa.base.disk.FileStatus;
+import io.balsa.raft.log.directory.DataDirectory;
 
 import org.jspecify.annotations.Nullable;
 

@@ -9,9 +9,9 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 
-import io.balsa.raft.log.disk.DataDirectory;
-import io.balsa.raft.log.disk.FileDisk;
-import io.balsa.raft.log.disk.FileStatus;
+import io.balsa.base.disk.FileDisk;
+import io.balsa.base.disk.FileStatus;
+import io.balsa.raft.log.directory.DataDirectory;
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.backup.restore.RestoredStore;

@@ -4,7 +4,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 
-import io.balsa.raft.transport.PrintableText;
+import io.balsa.base.text.PrintableText;
 
 import org.slf4j.LoggerFactory;
 

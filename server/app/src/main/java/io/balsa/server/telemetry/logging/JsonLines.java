@@ -6,7 +6,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.encoder.EncoderBase;
 
-import io.balsa.raft.transport.PrintableText;
+import io.balsa.base.text.PrintableText;
 
 import org.slf4j.Marker;
 import org.slf4j.MarkerFactory;

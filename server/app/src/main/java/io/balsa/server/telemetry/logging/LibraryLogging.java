@@ -1,6 +1,6 @@
 package io.balsa.server.telemetry.logging;
 
-import io.balsa.raft.transport.RateLimitedLog;
+import io.balsa.base.text.RateLimitedLog;
 
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;

@@ -4,7 +4,7 @@ import ch.qos.logback.classic.pattern.ThrowableProxyConverter;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.StackTraceElementProxy;
 
-import io.balsa.raft.transport.PrintableText;
+import io.balsa.base.text.PrintableText;
 
 import org.jspecify.annotations.Nullable;
 

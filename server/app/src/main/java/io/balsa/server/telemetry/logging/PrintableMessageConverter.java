@@ -3,7 +3,7 @@ package io.balsa.server.telemetry.logging;
 import ch.qos.logback.classic.pattern.MessageConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 
-import io.balsa.raft.transport.PrintableText;
+import io.balsa.base.text.PrintableText;
 
 /// Formats the message of a log line so that it stays on that line.
 public final class PrintableMessageConverter extends MessageConverter {

@@ -4,9 +4,9 @@ import static io.balsa.server.telemetry.metrics.Exposition.doubling;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.balsa.base.metrics.Histogram;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.CommandListener;
-import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.telemetry.metrics.Exposition.Distribution;
 import io.balsa.server.telemetry.metrics.Exposition.Labels;

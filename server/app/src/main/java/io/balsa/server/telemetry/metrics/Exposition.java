@@ -1,7 +1,7 @@
 package io.balsa.server.telemetry.metrics;
 
+import io.balsa.base.metrics.Histogram;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.metrics.Histogram;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package io.balsa.server.telemetry.metrics;
 
 import static io.balsa.server.telemetry.metrics.Exposition.doubling;
 
+import io.balsa.base.metrics.Histogram;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
-import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.metrics.RaftGauge;
 import io.balsa.server.net.http.RoleNames;

@@ -2,11 +2,11 @@ package io.balsa.server.telemetry.metrics;
 
 import static io.balsa.server.telemetry.metrics.Exposition.MILLIS_BUCKETS;
 
+import io.balsa.base.metrics.Histogram;
 import io.balsa.raft.core.Effect;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.Observer.SnapshotMerge;
 import io.balsa.raft.node.metrics.Observer.SnapshotSave;

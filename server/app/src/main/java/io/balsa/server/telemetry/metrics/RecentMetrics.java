@@ -2,8 +2,8 @@ package io.balsa.server.telemetry.metrics;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.balsa.base.metrics.Histogram;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.server.service.runtime.ServiceRuntime;
 
 import org.slf4j.Logger;

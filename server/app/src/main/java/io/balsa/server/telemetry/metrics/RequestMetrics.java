@@ -2,7 +2,7 @@ package io.balsa.server.telemetry.metrics;
 
 import static io.balsa.server.telemetry.metrics.Exposition.MILLIS_BUCKETS;
 
-import io.balsa.raft.node.metrics.Histogram;
+import io.balsa.base.metrics.Histogram;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpRoutes;
 import io.balsa.server.service.store.ReplicatedStore.RequestListener;

@@ -4,9 +4,9 @@ import static io.balsa.server.telemetry.metrics.Exposition.MILLIS_BUCKETS;
 import static io.balsa.server.telemetry.metrics.Exposition.USUAL_BUCKETS;
 import static io.balsa.server.telemetry.metrics.Exposition.doubling;
 
+import io.balsa.base.metrics.Histogram;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.metrics.Observer.SnapshotMerge;
 import io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure;
 import io.balsa.raft.node.metrics.Observer.SnapshotMerge.Trigger;

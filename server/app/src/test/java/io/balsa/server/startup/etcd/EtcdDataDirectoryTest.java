@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
-import io.balsa.raft.log.disk.DataDirectory;
-import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.directory.DataDirectory;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.metrics.Histogram;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.server.telemetry.metrics.RecentMetrics.Range;
 
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package io.balsa.server.service.admission;
 
-import io.balsa.raft.transport.RateLimitedLog;
+import io.balsa.base.text.RateLimitedLog;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;

@@ -9,10 +9,10 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.raft.RaftState;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.FollowerProgress.Phase;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.node.member.Node;
 import io.balsa.server.service.health.HealthMonitor;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.ClusterAdmin.ClusterChange.Conditional;

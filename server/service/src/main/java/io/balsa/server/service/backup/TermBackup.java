@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.base.text.RateLimitedLog;
 import io.balsa.kv.store.files.Pin;
 import io.balsa.kv.store.model.ValueUnavailableException;
-import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.server.service.backup.BackupCheck.ForkException;
 import io.balsa.server.service.backup.BackupCheck.PacedScan;
 import io.balsa.server.service.backup.BackupLog.View;

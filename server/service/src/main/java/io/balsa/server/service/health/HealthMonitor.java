@@ -5,13 +5,13 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static java.util.stream.Collectors.joining;
 
+import io.balsa.base.metrics.Histogram;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.server.service.backup.ContinuousBackup;
 import io.balsa.server.service.backup.archive.Timeline.Notice;
 import io.balsa.server.service.health.PeerReports.Known;

@@ -5,10 +5,10 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerTransport;
-import io.balsa.raft.node.PeerTransport.Link;
-import io.balsa.raft.node.PeerTransport.Receiver;
+import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.PeerTransport;
+import io.balsa.raft.net.PeerTransport.Link;
+import io.balsa.raft.net.PeerTransport.Receiver;
 import io.balsa.wire.v1.HealthReport;
 
 import org.jspecify.annotations.Nullable;

@@ -4,12 +4,12 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.base.time.Backoff;
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftState.ApplyState;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.DiskState;
-import io.balsa.raft.node.runtime.Backoff;
+import io.balsa.raft.node.member.Node;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestDeadlines;
 import io.balsa.server.service.store.ReplicatedStore;

@@ -1,11 +1,12 @@
 package io.balsa.server.service.join;
 
-import static io.balsa.raft.transport.PrintableText.brief;
+import static io.balsa.base.text.PrintableText.brief;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.base.text.PrintableText;
 import io.balsa.kv.store.command.Command.PublishMember;
 import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.raft.Consistency;
@@ -13,7 +14,6 @@ import io.balsa.raft.RaftState;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.transport.PrintableText;
 import io.balsa.server.service.admission.Pacer;
 import io.balsa.server.service.autopilot.Autopilot;
 import io.balsa.server.service.membership.ClusterAdmin;

@@ -2,11 +2,11 @@ package io.balsa.server.service.lifecycle;
 
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.net.Identity;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.spi.LogWrite;
 import io.balsa.raft.spi.RecoveredLog;
-import io.balsa.raft.transport.Identity;
 import io.balsa.wire.v1.JoinResponse;
 
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.transport.Identity;
+import io.balsa.raft.net.Identity;
 import io.balsa.wire.v1.JoinResponse;
 
 import org.jspecify.annotations.Nullable;

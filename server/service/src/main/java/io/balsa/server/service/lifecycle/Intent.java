@@ -1,7 +1,7 @@
 package io.balsa.server.service.lifecycle;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.transport.Identity;
+import io.balsa.raft.net.Identity;
 import io.balsa.server.service.autopilot.Autopilot.AutopilotSettings;
 import io.balsa.server.service.membership.Address;
 import io.balsa.wire.v1.JoinResponse;

@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.base.disk.Disk;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.MembershipFormat;
-import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.repair.LogRemains;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
 
-import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.disk.GrowingFile;
+import io.balsa.base.disk.Disk;
+import io.balsa.base.disk.GrowingFile;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.net.Identity;
 import io.balsa.raft.spi.LogStore;
-import io.balsa.raft.transport.Identity;
 import io.balsa.wire.v1.JoinResponse;
 
 import java.io.IOException;

@@ -13,7 +13,7 @@ import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.transport.Identity;
+import io.balsa.raft.net.Identity;
 import io.balsa.server.service.lifecycle.Holdings.Damage;
 import io.balsa.server.service.lifecycle.Holdings.Damage.Kind;
 import io.balsa.server.service.lifecycle.Holdings.Empty;

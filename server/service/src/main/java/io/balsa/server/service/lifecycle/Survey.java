@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.transport.Identity;
+import io.balsa.raft.net.Identity;
 import io.balsa.server.service.lifecycle.Rules.Decision;
 import io.balsa.server.service.lifecycle.Supervisor.PeerNetwork;
 import io.balsa.server.service.membership.Address;

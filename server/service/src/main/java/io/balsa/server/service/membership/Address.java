@@ -1,6 +1,6 @@
 package io.balsa.server.service.membership;
 
-import io.balsa.raft.transport.PeerAddress;
+import io.balsa.raft.net.PeerAddress;
 
 import java.net.InetSocketAddress;
 

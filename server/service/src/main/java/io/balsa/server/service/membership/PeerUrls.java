@@ -1,6 +1,6 @@
 package io.balsa.server.service.membership;
 
-import io.balsa.raft.transport.PeerListener;
+import io.balsa.raft.net.PeerListener;
 
 import java.util.Comparator;
 import java.util.List;

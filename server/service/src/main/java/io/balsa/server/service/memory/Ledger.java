@@ -1,6 +1,6 @@
 package io.balsa.server.service.memory;
 
-import io.balsa.raft.transport.RateLimitedLog;
+import io.balsa.base.text.RateLimitedLog;
 import io.balsa.server.service.memory.Ledger.Classification.Reserve;
 
 import org.slf4j.LoggerFactory;

@@ -1,9 +1,9 @@
 package io.balsa.server.service.request;
 
+import io.balsa.base.time.Backoff;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.model.ChangeRejection;
-import io.balsa.raft.node.runtime.Backoff;
 import io.balsa.server.service.request.RequestFailure.Outcome;
 import io.balsa.wire.v1.Reason;
 

@@ -1,6 +1,6 @@
 package io.balsa.server.service.runtime;
 
-import io.balsa.raft.node.runtime.Lane;
+import io.balsa.base.thread.Lane;
 import io.balsa.server.service.memory.Ledger;
 
 import java.time.InstantSource;

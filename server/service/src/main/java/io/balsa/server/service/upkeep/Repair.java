@@ -3,6 +3,7 @@ package io.balsa.server.service.upkeep;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.base.time.Backoff;
 import io.balsa.kv.store.command.Command.DeclareLost;
 import io.balsa.kv.store.files.OtherFiles;
 import io.balsa.kv.store.files.OtherFiles.Pending;
@@ -10,9 +11,8 @@ import io.balsa.kv.store.files.Rebuild;
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.kv.store.files.Upkeep.Statistics;
 import io.balsa.kv.store.model.ValueAddress.Range;
-import io.balsa.raft.member.Node;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.runtime.Backoff;
+import io.balsa.raft.node.member.Node;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;

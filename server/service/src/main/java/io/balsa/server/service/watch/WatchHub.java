@@ -1,12 +1,12 @@
 package io.balsa.server.service.watch;
 
+import io.balsa.base.thread.Lane;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
-import io.balsa.raft.node.runtime.Lane;
 import io.balsa.server.service.memory.Ledger;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.runtime.ServiceRuntime;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.PeerMessage.SnapshotProbe;
+import io.balsa.raft.net.PeerMessage.SnapshotProbe;
 import io.balsa.raft.testkit.network.Mailbox;
 import io.balsa.raft.testkit.network.Mailbox.Mail;
 import io.balsa.raft.testkit.network.MemoryNetwork;

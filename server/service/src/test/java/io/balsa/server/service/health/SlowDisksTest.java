@@ -2,8 +2,8 @@ package io.balsa.server.service.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.base.metrics.Histogram;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.server.service.health.PeerReports.Known;
 import io.balsa.wire.v1.HealthReport;
 

@@ -2,7 +2,7 @@ package io.balsa.server.service.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.base.disk.FileDisk;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.transport.Identity;
+import io.balsa.raft.net.Identity;
 import io.balsa.server.service.autopilot.Autopilot.AutopilotSettings;
 import io.balsa.server.service.lifecycle.Rules.Decision.Ask;
 import io.balsa.server.service.lifecycle.Rules.Decision.Refuse;

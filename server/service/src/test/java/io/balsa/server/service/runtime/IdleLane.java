@@ -1,6 +1,6 @@
 package io.balsa.server.service.runtime;
 
-import io.balsa.raft.node.runtime.Lane;
+import io.balsa.base.thread.Lane;
 
 /// A lane that never runs, for tests that call its task themselves.
 public record IdleLane() implements Lane {

@@ -2,7 +2,7 @@ package io.balsa.server.service.runtime;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.balsa.raft.node.runtime.Lane;
+import io.balsa.base.thread.Lane;
 import io.balsa.server.service.memory.Ledger;
 
 import java.time.InstantSource;

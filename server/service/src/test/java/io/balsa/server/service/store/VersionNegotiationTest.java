@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.balsa.base.disk.MemoryDisk;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command.RaiseVersion;
-import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 

@@ -2,6 +2,7 @@ package io.balsa.server.service.watch;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.balsa.base.disk.MemoryDisk;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.codec.CommandFormat;
@@ -15,7 +16,6 @@ import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.kv.store.mvcc.KeyChangeLog.CompactedRevisionException;
-import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.testkit.world.DirectTransfer;
 

@@ -1,8 +1,8 @@
 package io.balsa.kv.store.files;
 
+import io.balsa.base.disk.DiskFile;
 import io.balsa.kv.store.model.StateHash;
 import io.balsa.kv.store.model.ValueAddress;
-import io.balsa.raft.log.disk.DiskFile;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.balsa.kv.store.files;
 
+import io.balsa.base.disk.Disk;
 import io.balsa.kv.store.model.StateHash;
-import io.balsa.raft.log.disk.Disk;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.balsa.kv.store.files;
 
+import io.balsa.base.disk.DiskFile;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.ValueAddress.Range;
-import io.balsa.raft.log.disk.DiskFile;
 
 import org.jspecify.annotations.Nullable;
 

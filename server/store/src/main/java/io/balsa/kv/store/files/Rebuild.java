@@ -1,10 +1,10 @@
 package io.balsa.kv.store.files;
 
+import io.balsa.base.disk.DiskFile;
 import io.balsa.kv.store.files.FileScan.Span;
 import io.balsa.kv.store.files.OtherFiles.Pending;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.ValueAddress.Range;
-import io.balsa.raft.log.disk.DiskFile;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.balsa.kv.store.files;
 
-import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.disk.DiskFile;
+import io.balsa.base.disk.Disk;
+import io.balsa.base.disk.DiskFile;
 
 import org.jspecify.annotations.Nullable;
 

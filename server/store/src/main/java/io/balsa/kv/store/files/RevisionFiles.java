@@ -1,12 +1,12 @@
 package io.balsa.kv.store.files;
 
+import io.balsa.base.disk.Disk;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.LostChanges;
 import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.kv.store.model.ValueLoading.ValueSource;
 import io.balsa.kv.store.model.ValueUnavailableException;
-import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.spi.DiskFullException;
 
 import org.jspecify.annotations.Nullable;

@@ -2,11 +2,11 @@ package io.balsa.kv.store.files;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.disk.Disk;
+import io.balsa.base.disk.DiskFile;
+import io.balsa.base.disk.GrowingFile;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.kv.store.model.ValueAddress;
-import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.disk.DiskFile;
-import io.balsa.raft.log.disk.GrowingFile;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.balsa.kv.store.files;
 
-import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.disk.DiskFile;
-import io.balsa.raft.log.disk.GrowingFile;
+import io.balsa.base.disk.Disk;
+import io.balsa.base.disk.DiskFile;
+import io.balsa.base.disk.GrowingFile;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,12 +2,12 @@ package io.balsa.kv.store.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.base.disk.Disk;
+import io.balsa.base.disk.DiskFile;
+import io.balsa.base.disk.GrowingFile;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
-import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.disk.DiskFile;
-import io.balsa.raft.log.disk.GrowingFile;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,7 @@ import static io.balsa.verification.race.RaceCheck.inParallel;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.thread.ThreadRuntime;
 import io.balsa.raft.Applied;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.StateMachine;
@@ -21,7 +22,6 @@ import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
-import io.balsa.raft.node.runtime.ThreadRuntime;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.base.disk.MemoryDisk;
 import io.balsa.kv.store.files.Upkeep;
-import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.server.StreamReader;
 import io.balsa.server.VirtualMembers;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;

@@ -2,7 +2,7 @@ package io.balsa.server.service.upkeep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.log.disk.Disk;
+import io.balsa.base.disk.Disk;
 import io.balsa.raft.model.MembershipChange.AddVoters;
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;

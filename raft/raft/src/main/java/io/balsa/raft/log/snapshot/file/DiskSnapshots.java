@@ -1,10 +1,10 @@
 package io.balsa.raft.log.snapshot.file;
 
+import io.balsa.base.disk.Disk;
+import io.balsa.base.disk.GrowingFile;
+import io.balsa.base.disk.MemoryDisk;
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.disk.GrowingFile;
-import io.balsa.raft.log.disk.MemoryDisk;
-import io.balsa.raft.log.disk.QuarantinedFiles;
+import io.balsa.raft.log.directory.QuarantinedFiles;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.OpenSnapshot;
 import io.balsa.raft.log.snapshot.SnapshotId;

@@ -2,7 +2,7 @@ package io.balsa.raft.log.snapshot.file;
 
 import static io.balsa.raft.log.snapshot.file.SnapshotFormat.corruption;
 
-import io.balsa.raft.log.disk.DiskFile;
+import io.balsa.base.disk.DiskFile;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.balsa.raft.log.snapshot.file;
 
-import io.balsa.raft.log.disk.Disk;
+import io.balsa.base.disk.Disk;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots.Finished;
 

@@ -1,8 +1,8 @@
 package io.balsa.raft.log.snapshot.file;
 
+import io.balsa.base.disk.Disk;
+import io.balsa.base.disk.GrowingFile;
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.disk.GrowingFile;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotRules;

@@ -2,8 +2,8 @@ package io.balsa.raft.log.snapshot.file;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipEntry;

@@ -2,6 +2,7 @@ package io.balsa.server.service.backup.restore;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.balsa.base.disk.Disk;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.kv.store.auth.AuthState;
@@ -13,7 +14,6 @@ import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;

@@ -10,7 +10,7 @@ import static io.balsa.server.service.backup.snapshot.BoltFormat.META_BYTES;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.raft.log.disk.DiskFile;
+import io.balsa.base.disk.DiskFile;
 import io.balsa.server.service.backup.snapshot.BoltWriter.EntryConsumer;
 
 import org.jspecify.annotations.Nullable;

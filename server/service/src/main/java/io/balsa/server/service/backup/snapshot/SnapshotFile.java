@@ -7,12 +7,12 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.google.protobuf.CodedInputStream;
 
+import io.balsa.base.disk.DiskFile;
 import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.raft.log.disk.DiskFile;
 import io.balsa.server.service.backup.snapshot.ChangeRows.RowKey;
 import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.codec.Sha256;

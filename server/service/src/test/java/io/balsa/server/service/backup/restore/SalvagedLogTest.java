@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.disk.DiskFile;
-import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.base.disk.Disk;
+import io.balsa.base.disk.DiskFile;
+import io.balsa.base.disk.FileDisk;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.model.EntryId;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.auth.AuthChange.AddRole;
 import io.balsa.kv.store.auth.AuthChange.AddUser;
@@ -25,7 +26,6 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.DeleteRange;
 import io.balsa.kv.store.model.Operation.Put;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.model.EntryId;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.KvHash;

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 
+import io.balsa.base.disk.FileDisk;
 import io.balsa.kv.store.KvStore;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.server.service.backup.snapshot.ChangeRows.RowKey;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;

@@ -1,0 +1,306 @@
+package io.balsa.raft.node.member;
+
+import io.balsa.base.metrics.Histogram;
+import io.balsa.base.thread.Callbacks;
+import io.balsa.base.thread.OpenResources;
+import io.balsa.raft.Applied;
+import io.balsa.raft.Consistency;
+import io.balsa.raft.RaftException;
+import io.balsa.raft.RaftMember;
+import io.balsa.raft.RaftState;
+import io.balsa.raft.RequestId;
+import io.balsa.raft.RequestOptions;
+import io.balsa.raft.RuntimeSwitches;
+import io.balsa.raft.Subscription;
+import io.balsa.raft.core.Event;
+import io.balsa.raft.core.Switches;
+import io.balsa.raft.model.ChangeRejection;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Role;
+import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.loop.Inbox.OperatorRequest;
+import io.balsa.raft.node.loop.RequestAdmission;
+import io.balsa.raft.node.loop.RunningMember;
+import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.metrics.EntryStage;
+import io.balsa.raft.node.metrics.RaftCounters;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/// A running member: the implementation of `RaftNode` and of [RaftMember], with what only the
+/// server and the test kit need. All of them start it with [#start].
+public final class Node<R> implements RaftMember<R> {
+    private final RunningMember<R> runningMember;
+    private final RequestAdmission<R> requests;
+
+    private final NodeAwait await;
+    private final NodeMembership membership;
+    private final NodeTrigger trigger;
+    private final NodeSwitches switches;
+
+    private Node(RunningMember<R> runningMember) {
+        this.runningMember = runningMember;
+        requests = new RequestAdmission<>(runningMember);
+        await = new NodeAwait(runningMember, requests);
+        membership = new NodeMembership(runningMember, await);
+        trigger = new NodeTrigger(runningMember);
+        switches = new NodeSwitches(runningMember);
+    }
+
+    /// Starts a member, by default as the only one on its `Host`. It accepts requests immediately,
+    /// and serves them once it knows a leader.
+    ///
+    /// @throws java.io.UncheckedIOException if its log, snapshots and state machine are
+    ///   inconsistent with each other, or the disk fails
+    public static <R> Node<R> start(RaftSetup<R> setup) {
+        var machine = Machine.of(setup.machine());
+        return start(setup.withMachine(machine), machine.applied());
+    }
+
+    /// Starts a member without calling the application's code.
+    ///
+    /// @param setup with a [Machine]
+    /// @param applied what that has returned from [Machine#applied]
+    public static <R> Node<R> start(RaftSetup<R> setup, EntryId applied) {
+        return new Node<>(RunningMember.start(setup, applied));
+    }
+
+    // ---- Requests ----
+
+    @Override
+    public CompletableFuture<Applied<R>> propose(ByteBuffer command) {
+        return propose(command, RequestOptions.DEFAULT);
+    }
+
+    @Override
+    public CompletableFuture<Applied<R>> propose(ByteBuffer command, RequestOptions options) {
+        return requests.propose(command, options);
+    }
+
+    @Override
+    public List<CompletableFuture<Applied<R>>> proposeAll(List<ByteBuffer> commands) {
+        return proposeAll(commands, RequestOptions.DEFAULT);
+    }
+
+    @Override
+    public List<CompletableFuture<Applied<R>>> proposeAll(
+            List<ByteBuffer> commands, RequestOptions options) {
+        return requests.proposeAll(commands, options);
+    }
+
+    @Override
+    public boolean submit(ByteBuffer command) {
+        return requests.submit(command);
+    }
+
+    @Override
+    public <T> CompletableFuture<T> read(Consistency consistency, Callable<T> query) {
+        return read(consistency, query, RequestOptions.DEFAULT);
+    }
+
+    @Override
+    public <T> CompletableFuture<T> read(
+            Consistency consistency, Callable<T> query, RequestOptions options) {
+        return read(consistency, query, options, null);
+    }
+
+    /// Runs the query on `reader` instead of the apply thread, if that thread is idle. This saves a
+    /// thread wake-up when `reader` also handles the result. The query still has exclusive access.
+    ///
+    /// @param reader must accept a task without blocking, and must not run it on the calling
+    ///   thread, which may be the member's event loop
+    public <T> CompletableFuture<T> read(
+            Consistency consistency,
+            Callable<T> query,
+            RequestOptions options,
+            @Nullable Executor reader) {
+        return requests.read(consistency, query, options, reader);
+    }
+
+    @Override
+    public <T> CompletableFuture<LocalRead<T>> readLocal(Callable<T> query) {
+        return requests.readLocal(query);
+    }
+
+    @Override
+    public RequestId newRequestId() {
+        return new RequestId(UUID.randomUUID(), 0, Math.max(1, state().commitIndex()));
+    }
+
+    // ---- State ----
+
+    @Override
+    public RaftState state() {
+        return runningMember.state();
+    }
+
+    @Override
+    public SortedSet<MemberId> divergedFrom() {
+        return runningMember.divergedFrom();
+    }
+
+    /// The counters of this member since its start.
+    public RaftCounters counters() {
+        return runningMember.counters();
+    }
+
+    /// The latency of each [EntryStage] while this member was the leader. Measured only while
+    /// [RuntimeSwitches#stages] is on.
+    public Map<EntryStage, Histogram> stages() {
+        return runningMember.stages();
+    }
+
+    /// The memory of the entries that wait for the disk.
+    public long unwrittenBytes() {
+        return runningMember.unwrittenBytes();
+    }
+
+    /// The latency of log writes.
+    public Histogram diskWrites() {
+        return runningMember.diskWrites();
+    }
+
+    @Override
+    public NodeAwait await() {
+        return await;
+    }
+
+    /// Like [#listen], but also after every change of the log's positions, which is expensive.
+    public Subscription watch(Consumer<RaftState> listener) {
+        return runningMember.listeners().add(listener, true);
+    }
+
+    @Override
+    public Subscription listen(Consumer<RaftState> listener) {
+        return runningMember.listeners().add(listener, false);
+    }
+
+    // ---- Administration ----
+
+    @Override
+    public NodeMembership membership() {
+        return membership;
+    }
+
+    @Override
+    public NodeTrigger trigger() {
+        return trigger;
+    }
+
+    @Override
+    public NodeSwitches switches() {
+        return switches;
+    }
+
+    // ---- Shutdown ----
+
+    @Override
+    public CompletableFuture<Void> termination() {
+        return Callbacks.detach(
+                runningMember.termination(), runningMember.setup().environment().runtime());
+    }
+
+    /// Completes with the cause as soon as the member fails. [#termination] completes only after
+    /// shutdown has finished, which a hung disk can delay.
+    public CompletableFuture<Throwable> failure() {
+        return runningMember.failure().copy();
+    }
+
+    @Override
+    public CompletableFuture<Void> shutdown(Duration timeout) {
+        var steppedDown =
+                await.onLoop(
+                        "this member to step down",
+                        state -> !(state.role() instanceof Role.Leader),
+                        timeout);
+        var unused =
+                membership
+                        .transferLeadershipIfLeader()
+                        .whenComplete((result, rejection) -> {
+                            if (rejection != null && !isTransferInProgress(rejection)) {
+                                steppedDown.completeExceptionally(rejection);
+                            }
+                        });
+        var ignored = steppedDown.whenComplete((result, thrown) -> stop());
+        return termination();
+    }
+
+    private static boolean isTransferInProgress(Throwable rejection) {
+        return rejection instanceof RaftException.ChangeRejected rejected
+                && rejected.reason() instanceof ChangeRejection.Transferring;
+    }
+
+    /// Begins to stop, without waiting.
+    public void stop() {
+        runningMember.stop();
+    }
+
+    /// Completes when the state machine is no longer used. That is before [#termination], unless
+    /// its code hangs.
+    public CompletableFuture<Void> released() {
+        return runningMember.released();
+    }
+
+    /// What is closed after the member.
+    public OpenResources resources() {
+        return runningMember.resources();
+    }
+
+    @Override
+    public void close() {
+        runningMember.close();
+    }
+
+    /// The [RuntimeSwitches] of a [Node].
+    public static final class NodeSwitches implements RuntimeSwitches {
+        private final RunningMember<?> runningMember;
+        private final OperatorRequest order;
+        private volatile Switches switches = Switches.ON;
+
+        NodeSwitches(RunningMember<?> runningMember) {
+            this.runningMember = runningMember;
+            order =
+                    new OperatorRequest(
+                            runningMember.inbox(), () -> new Event.SwitchesSet(switches));
+        }
+
+        @Override
+        public synchronized void elect(boolean isOn) {
+            set(new Switches(isOn, switches.heartbeat(), switches.promote()));
+        }
+
+        @Override
+        public synchronized void heartbeat(boolean isOn) {
+            set(new Switches(switches.elect(), isOn, switches.promote()));
+        }
+
+        @Override
+        public synchronized void promote(boolean isOn) {
+            if (isOn != switches.promote()) {
+                set(new Switches(switches.elect(), switches.heartbeat(), isOn));
+            }
+        }
+
+        @Override
+        public void stages(boolean isOn) {
+            runningMember.measureStages(isOn);
+        }
+
+        private void set(Switches switches) {
+            this.switches = switches;
+            order.submit();
+        }
+    }
+}

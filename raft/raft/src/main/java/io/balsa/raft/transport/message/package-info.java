@@ -1,7 +1,0 @@
-/// Encodes messages as frames, and decodes them.
-///
-/// Start with [MessageEncoder].
-@NullMarked
-package io.balsa.raft.transport.message;
-
-import org.jspecify.annotations.NullMarked;

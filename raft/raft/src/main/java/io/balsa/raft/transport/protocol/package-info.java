@@ -1,7 +1,0 @@
-/// What a protocol between members must provide, and parts that TCP, HTTP and gRPC share.
-///
-/// Start with [TransportProtocol].
-@NullMarked
-package io.balsa.raft.transport.protocol;
-
-import org.jspecify.annotations.NullMarked;
