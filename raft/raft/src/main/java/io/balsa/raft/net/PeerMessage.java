@@ -208,8 +208,14 @@ public sealed interface PeerMessage {
     /// @param isReceiverSlow in a response, whether its sender finds the receiver slow
     record Echo(long sentAt, boolean isResponse, boolean isReceiverSlow) implements PeerMessage {}
 
-    /// A message about the quiescence of a group. Only members with a host send these.
-    sealed interface Activity extends PeerMessage {}
+    /// A message between the drivers of two members ([NodeDriver.Hooks#receive]). Only a host sends
+    /// these, about the quiescence of a group.
+    sealed interface Activity extends PeerMessage {
+        /// Whether it tells the receiver that the sender's whole log is committed.
+        default boolean impliesCommit() {
+            return this instanceof Quiesce;
+        }
+    }
 
     /// The leader of `term` stops sending heartbeats, because its group is idle. Its log is
     /// committed, and ends at `lastIndex`.

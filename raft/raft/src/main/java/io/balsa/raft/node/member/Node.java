@@ -59,8 +59,7 @@ public final class Node<R> implements RaftMember<R> {
         switches = new NodeSwitches(runningMember);
     }
 
-    /// Starts a member, by default as the only one on its `Host`. It accepts requests immediately,
-    /// and serves them once it knows a leader.
+    /// Starts a member. It accepts requests immediately, and serves them once it knows a leader.
     ///
     /// @throws java.io.UncheckedIOException if its log, snapshots and state machine are
     ///   inconsistent with each other, or the disk fails

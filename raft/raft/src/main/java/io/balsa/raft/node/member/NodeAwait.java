@@ -11,7 +11,7 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.loop.QueueBudget;
+import io.balsa.raft.node.limit.QueueBudget;
 import io.balsa.raft.node.loop.RequestAdmission;
 import io.balsa.raft.node.loop.RunningMember;
 import io.balsa.raft.node.read.StatePublisher;
