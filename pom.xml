@@ -41,7 +41,7 @@
     <module>raft/micrometer</module>
     <module>server/store</module>
     <module>server/api</module>
-    <module>server/service</module>
+    <module>server/kernel</module>
     <module>server/s3</module>
     <module>server/app</module>
     <module>client</module>

@@ -10,7 +10,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . scripts/provide.sh
 exempt=3e5a2e0a7
 ruff=0.17.5
-console=server/app/src/main/resources/io/balsa/server/console
+console=server/app/src/main/resources/io/balsa/server/features/console
 
 git cat-file -e "$exempt" 2>/dev/null || {
   echo "lint.sh: it needs the history since commit $exempt: run 'git fetch --unshallow'." >&2

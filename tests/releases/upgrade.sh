@@ -21,7 +21,7 @@ edit() {
 }
 
 add_next_version() {
-  local type=io.balsa.server.service.store.ClusterVersion
+  local type=io.balsa.server.kernel.store.ClusterVersion
   edit DataDirectory 's/( int VERSION = [0-9]+);/\1 + 1;/'
   edit AdminService "s/^public final class AdminService .*/& public static volatile $type version;/"
   edit AdminService 's/_ -> rotateTokenKey\(\)/_ -> Request.of(_ -> version.reach(io.balsa.kv.store.KvStore.VERSION)).map(_ -> RotateTokenKeyResponse.getDefaultInstance())/'

@@ -1,10 +1,10 @@
-import io.balsa.server.net.ClientPort;
-import io.balsa.server.net.grpc.CallCounts;
-import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.net.limit.ClientPortLimits;
-import io.balsa.server.service.memory.Ledger;
-import io.balsa.server.service.memory.Ledger.Classification;
-import io.balsa.server.service.memory.Ledger.Classification.Reserve;
+import io.balsa.server.kernel.runtime.memory.Ledger;
+import io.balsa.server.kernel.runtime.memory.Ledger.Classification;
+import io.balsa.server.kernel.runtime.memory.Ledger.Classification.Reserve;
+import io.balsa.server.port.ClientPort;
+import io.balsa.server.port.grpc.CallCounts;
+import io.balsa.server.port.http.HttpResponse;
+import io.balsa.server.port.limit.ClientPortLimits;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.testing.integration.TestServiceGrpc;

@@ -1,9 +1,9 @@
 package io.balsa.junit;
 
 import io.balsa.server.Server;
-import io.balsa.server.config.ConfigException;
-import io.balsa.server.config.ConfigReader;
-import io.balsa.server.startup.StartException;
+import io.balsa.server.main.config.ConfigException;
+import io.balsa.server.main.config.ConfigReader;
+import io.balsa.server.main.startup.StartException;
 
 import java.util.Map;
 import java.util.Set;

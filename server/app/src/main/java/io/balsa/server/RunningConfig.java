@@ -1,9 +1,9 @@
 package io.balsa.server;
 
-import io.balsa.server.config.ServerConfig;
-import io.balsa.server.config.Setting;
-import io.balsa.server.config.Settings;
-import io.balsa.server.config.Values.Effective;
+import io.balsa.server.main.config.ServerConfig;
+import io.balsa.server.main.config.Setting;
+import io.balsa.server.main.config.Settings;
+import io.balsa.server.main.config.Values.Effective;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,12 +2,12 @@ package io.balsa.server;
 
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.MemberId;
-import io.balsa.server.config.ServerConfig;
-import io.balsa.server.service.debug.DebugRequests.Diagnostics;
-import io.balsa.server.service.membership.Address;
-import io.balsa.server.startup.OpenPorts;
-import io.balsa.server.startup.ProcessMachine;
-import io.balsa.server.startup.StartException;
+import io.balsa.server.features.debug.DebugRequests.Diagnostics;
+import io.balsa.server.kernel.membership.Address;
+import io.balsa.server.main.config.ServerConfig;
+import io.balsa.server.main.startup.OpenPorts;
+import io.balsa.server.main.startup.ProcessMachine;
+import io.balsa.server.main.startup.StartException;
 import io.grpc.ServerServiceDefinition;
 
 import org.slf4j.Logger;

@@ -2,10 +2,10 @@ package io.balsa.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.server.config.ConfigException;
-import io.balsa.server.config.ConfigReader;
-import io.balsa.server.config.Overrides;
-import io.balsa.server.config.ServerConfig;
+import io.balsa.server.main.config.ConfigException;
+import io.balsa.server.main.config.ConfigReader;
+import io.balsa.server.main.config.Overrides;
+import io.balsa.server.main.config.ServerConfig;
 
 import org.junit.jupiter.api.Test;
 

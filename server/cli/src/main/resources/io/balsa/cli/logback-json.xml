@@ -2,6 +2,6 @@
 <included>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
-    <encoder class="io.balsa.server.telemetry.logging.JsonLines" />
+    <encoder class="io.balsa.server.main.logging.JsonLines" />
   </appender>
 </included>

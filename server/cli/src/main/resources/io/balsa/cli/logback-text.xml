@@ -1,8 +1,8 @@
 <!-- Human-readable. -->
 <included>
   <!-- Untrusted input cannot forge a log line. -->
-  <conversionRule conversionWord="msg" class="io.balsa.server.telemetry.logging.PrintableMessageConverter"/>
-  <conversionRule conversionWord="ex" class="io.balsa.server.telemetry.logging.PrintableExceptionConverter"/>
+  <conversionRule conversionWord="msg" class="io.balsa.server.main.logging.PrintableMessageConverter"/>
+  <conversionRule conversionWord="ex" class="io.balsa.server.main.logging.PrintableExceptionConverter"/>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>

@@ -4,7 +4,7 @@
   <statusListener class="ch.qos.logback.core.status.NopStatusListener" />
   <include resource="io/balsa/cli/logback-${balsa.log.format:-text}.xml" />
   <!-- Created only where the root refers to it. -->
-  <appender name="queue" class="io.balsa.server.telemetry.logging.NonBlockingAppender">
+  <appender name="queue" class="io.balsa.server.main.logging.NonBlockingAppender">
     <appender-ref ref="stderr" />
   </appender>
   <logger name="audit" level="${balsa.log.audit:-OFF}" />

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /// those of dialogs that no test opens are checked, too.
 class ConsoleCommandsTest {
     private static final Path DIRECTORY =
-            Path.of("../../server/app/src/main/resources/io/balsa/server/console");
+            Path.of("../../server/app/src/main/resources/io/balsa/server/features/console");
 
     /// What a view gives as the arguments of `balsa`, up to the end of the line.
     private static final Pattern PROPERTY = Pattern.compile("\\bbalsa[:=](.*)");

@@ -8,7 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
-import io.balsa.server.config.ConfigReader;
+import io.balsa.server.main.config.ConfigReader;
 import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Named;

@@ -1,6 +1,6 @@
 package io.balsa.embedded;
 
-import io.balsa.server.startup.OpenPorts;
+import io.balsa.server.main.startup.OpenPorts;
 
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -11,7 +11,7 @@ import io.balsa.client.LeaseState;
 import io.balsa.client.WatchQuery;
 import io.balsa.raft.testkit.contract.Polling;
 import io.balsa.raft.testkit.network.FreePorts;
-import io.balsa.server.startup.OpenPorts;
+import io.balsa.server.main.startup.OpenPorts;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.balsa.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.server.net.grpc.CallCounts;
+import io.balsa.server.port.grpc.CallCounts;
 import io.balsa.wire.etcd.WatchGrpc;
 import io.balsa.wire.etcd.WatchRequest;
 import io.balsa.wire.etcd.WatchResponse;

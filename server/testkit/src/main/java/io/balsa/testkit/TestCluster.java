@@ -5,10 +5,10 @@ import io.balsa.raft.model.Role;
 import io.balsa.raft.testkit.contract.Polling;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
-import io.balsa.server.config.ConfigException;
-import io.balsa.server.config.ConfigReader;
-import io.balsa.server.service.auth.Passwords;
-import io.balsa.server.startup.StartException;
+import io.balsa.server.kernel.auth.Passwords;
+import io.balsa.server.main.config.ConfigException;
+import io.balsa.server.main.config.ConfigReader;
+import io.balsa.server.main.startup.StartException;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 

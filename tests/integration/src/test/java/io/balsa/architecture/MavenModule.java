@@ -90,8 +90,8 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                             with("org.slf4j..", "org.rocksdb")),
                     module("server/api", "io.balsa.wire..", List.of(), ANY),
                     module(
-                            "server/service",
-                            "io.balsa.server.service..",
+                            "server/kernel",
+                            "io.balsa.server.kernel..",
                             List.of("raft/core", "raft/raft", "server/store", "server/api"),
                             with(
                                     "org.slf4j..",
@@ -105,7 +105,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                     module(
                             "server/s3",
                             "io.balsa.s3..",
-                            List.of("server/service"),
+                            List.of("server/kernel"),
                             with("software.amazon.awssdk..", "javax.net.ssl..")),
                     module(
                             "server/app",
@@ -117,7 +117,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                                     "raft/transports",
                                     "raft/tls",
                                     "server/store",
-                                    "server/service",
+                                    "server/kernel",
                                     "server/api"),
                             ANY),
                     module(
@@ -127,7 +127,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                                     "raft/core",
                                     "raft/raft",
                                     "raft/testkit",
-                                    "server/service",
+                                    "server/kernel",
                                     "server/app"),
                             with("io.grpc..", "org.junit.jupiter..")),
                     module(
@@ -148,7 +148,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                                     "raft/testkit",
                                     "server/store",
                                     "server/api",
-                                    "server/service",
+                                    "server/kernel",
                                     "server/app",
                                     "client"),
                             with(
@@ -161,12 +161,12 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                     module(
                             "server/embedded",
                             "io.balsa.embedded..",
-                            List.of("client", "server/service", "server/app"),
+                            List.of("client", "server/kernel", "server/app"),
                             with("io.grpc..")),
                     module(
                             "integrations/junit",
                             "io.balsa.junit..",
-                            List.of("client", "server/service", "server/app"),
+                            List.of("client", "server/kernel", "server/app"),
                             with("org.junit.jupiter..")),
                     module(
                             "integrations/adapters",
@@ -198,7 +198,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                             "io.balsa.cli..",
                             List.of(
                                     "server/app",
-                                    "server/service",
+                                    "server/kernel",
                                     "client",
                                     "raft/tls",
                                     "server/api",

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 /// The services get their clocks, threads, randomness and disks as arguments, so that a simulation
 /// can be repeated from its seed. No class is exempt.
 class ServiceSeamsTest {
-    private static final String SERVICES = "io.balsa.server.service..";
+    private static final String SERVICES = "io.balsa.server.kernel..";
     private static final String APIS = "io.balsa.server.api..";
 
     /// Every use of these types is banned.

@@ -9,7 +9,7 @@ import io.balsa.cli.CliRunner;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.server.Server;
-import io.balsa.server.config.Settings;
+import io.balsa.server.main.config.Settings;
 import io.balsa.testkit.TestCluster;
 import io.balsa.wire.v1.Reason;
 
@@ -41,7 +41,7 @@ class NamesIT {
     private static final Pattern METRIC_IN_SOURCE =
             Pattern.compile("\"((?:etcd|grpc_server|raft|snapshot|tls)_\\w+)\"");
     private static final String METRICS_SOURCES =
-            "server/app/src/main/java/io/balsa/server/telemetry/metrics";
+            "server/app/src/main/java/io/balsa/server/api/metrics";
 
     @RegisterExtension final TestCluster cluster = new TestCluster();
     private final SortedSet<String> names = new TreeSet<>();

@@ -12,7 +12,7 @@ import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.LogTrust;
-import io.balsa.server.startup.StartException;
+import io.balsa.server.main.startup.StartException;
 import io.balsa.testkit.TestCluster;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KeyValue;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.server.startup.StartException;
+import io.balsa.server.main.startup.StartException;
 import io.balsa.testkit.TestCluster;
 import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.StatusRequest;

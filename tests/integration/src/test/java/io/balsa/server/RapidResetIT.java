@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.balsa.server.net.Http2Frames;
+import io.balsa.server.port.Http2Frames;
 import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.balsa.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.server.config.ConfigReader;
-import io.balsa.server.startup.ClusterId;
+import io.balsa.server.main.config.ConfigReader;
+import io.balsa.server.main.startup.ClusterId;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

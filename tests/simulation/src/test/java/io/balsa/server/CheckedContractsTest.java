@@ -16,7 +16,7 @@ import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogWrite;
-import io.balsa.server.startup.MemberStarter;
+import io.balsa.server.main.startup.MemberStarter;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

@@ -10,7 +10,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.spi.LogWrite;
-import io.balsa.server.service.membership.ForcedMembership;
+import io.balsa.server.kernel.membership.ForcedMembership;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.ClusterGrpc;

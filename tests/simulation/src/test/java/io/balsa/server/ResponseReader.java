@@ -5,11 +5,11 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toMap;
 
 import io.balsa.server.VirtualHttpClient.Response;
-import io.balsa.server.net.http.HttpHandler;
-import io.balsa.server.net.http.HttpRequest;
-import io.balsa.server.net.http.HttpRequest.HttpConnection;
-import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.net.http.HttpResponse.StreamedBody;
+import io.balsa.server.port.http.HttpHandler;
+import io.balsa.server.port.http.HttpRequest;
+import io.balsa.server.port.http.HttpRequest.HttpConnection;
+import io.balsa.server.port.http.HttpResponse;
+import io.balsa.server.port.http.HttpResponse.StreamedBody;
 
 import java.net.http.HttpHeaders;
 import java.nio.ByteBuffer;

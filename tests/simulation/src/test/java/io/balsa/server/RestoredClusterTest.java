@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.model.MemberId;
-import io.balsa.server.service.backup.restore.RestoredStore;
-import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
-import io.balsa.server.service.time.TimeMarker.RevisionBump;
+import io.balsa.server.kernel.restore.RestoredStore;
+import io.balsa.server.kernel.snapshot.SnapshotFile.Progress;
+import io.balsa.server.kernel.time.TimeMarker.RevisionBump;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;

@@ -3,7 +3,7 @@ package io.balsa.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.server.service.store.ClusterVersion;
+import io.balsa.server.kernel.store.ClusterVersion;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.v1.AddLearnerRequest;

@@ -3,13 +3,13 @@ package io.balsa.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.server.config.Settings;
-import io.balsa.server.net.http.HttpHandler;
-import io.balsa.server.net.http.HttpMethod;
-import io.balsa.server.net.http.HttpRequest;
-import io.balsa.server.net.http.HttpRequest.HttpConnection;
-import io.balsa.server.net.http.HttpTarget;
-import io.balsa.server.telemetry.metrics.ServerMetrics;
+import io.balsa.server.api.metrics.ServerMetrics;
+import io.balsa.server.main.config.Settings;
+import io.balsa.server.port.http.HttpHandler;
+import io.balsa.server.port.http.HttpMethod;
+import io.balsa.server.port.http.HttpRequest;
+import io.balsa.server.port.http.HttpRequest.HttpConnection;
+import io.balsa.server.port.http.HttpTarget;
 import io.balsa.simulator.cluster.SimulatedServer;
 
 import tools.jackson.core.JacksonException;

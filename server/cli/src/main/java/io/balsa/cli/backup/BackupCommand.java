@@ -9,13 +9,13 @@ import io.balsa.cli.terminal.Table;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.KeyRange;
-import io.balsa.server.process.BackupKeyFile;
-import io.balsa.server.service.backup.archive.Archive;
-import io.balsa.server.service.backup.archive.BackupReader;
-import io.balsa.server.service.backup.archive.BackupReader.RestoreTarget;
-import io.balsa.server.service.backup.archive.BackupReader.Span;
-import io.balsa.server.service.backup.archive.RestorePoint;
-import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
+import io.balsa.server.kernel.backup.archive.Archive;
+import io.balsa.server.kernel.backup.archive.BackupReader;
+import io.balsa.server.kernel.backup.archive.BackupReader.RestoreTarget;
+import io.balsa.server.kernel.backup.archive.BackupReader.Span;
+import io.balsa.server.kernel.backup.archive.RestorePoint;
+import io.balsa.server.kernel.snapshot.SnapshotFile.Progress;
+import io.balsa.server.main.process.BackupKeyFile;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,10 +2,10 @@ package io.balsa.cli.backup;
 
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ProgressBar;
-import io.balsa.server.process.BackupStores;
-import io.balsa.server.service.backup.ContinuousBackup.BackupLocation;
-import io.balsa.server.service.backup.archive.Archive;
-import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
+import io.balsa.server.kernel.backup.ContinuousBackup.BackupLocation;
+import io.balsa.server.kernel.backup.archive.Archive;
+import io.balsa.server.kernel.snapshot.SnapshotFile.Progress;
+import io.balsa.server.main.process.BackupStores;
 
 import org.jspecify.annotations.Nullable;
 

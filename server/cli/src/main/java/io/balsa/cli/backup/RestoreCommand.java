@@ -10,14 +10,14 @@ import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.PointInTime;
-import io.balsa.server.config.ConfigException;
-import io.balsa.server.config.ConfigReader;
-import io.balsa.server.config.ServerConfig;
-import io.balsa.server.service.backup.archive.BackupReader.RestoreTarget;
-import io.balsa.server.service.backup.restore.RestoredStore;
-import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
-import io.balsa.server.startup.ClusterRestore;
-import io.balsa.server.startup.StartException;
+import io.balsa.server.kernel.backup.archive.BackupReader.RestoreTarget;
+import io.balsa.server.kernel.restore.RestoredStore;
+import io.balsa.server.kernel.snapshot.SnapshotFile.Progress;
+import io.balsa.server.main.config.ConfigException;
+import io.balsa.server.main.config.ConfigReader;
+import io.balsa.server.main.config.ServerConfig;
+import io.balsa.server.main.startup.ClusterRestore;
+import io.balsa.server.main.startup.StartException;
 
 import org.jspecify.annotations.Nullable;
 

@@ -9,7 +9,7 @@ import io.balsa.cli.terminal.OutputOption;
 import io.balsa.client.Bytes;
 import io.balsa.client.KeyRange;
 import io.balsa.client.RangeQuery;
-import io.balsa.server.config.Settings;
+import io.balsa.server.main.config.Settings;
 
 import org.jspecify.annotations.Nullable;
 

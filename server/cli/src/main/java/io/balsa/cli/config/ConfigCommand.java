@@ -4,13 +4,13 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Table;
-import io.balsa.server.config.ConfigException;
-import io.balsa.server.config.ConfigReader;
-import io.balsa.server.config.ServerConfig;
-import io.balsa.server.config.Settings;
-import io.balsa.server.config.Values.Effective;
-import io.balsa.server.startup.OptionalLibraries;
-import io.balsa.server.startup.StartupWarnings;
+import io.balsa.server.main.config.ConfigException;
+import io.balsa.server.main.config.ConfigReader;
+import io.balsa.server.main.config.ServerConfig;
+import io.balsa.server.main.config.Settings;
+import io.balsa.server.main.config.Values.Effective;
+import io.balsa.server.main.startup.OptionalLibraries;
+import io.balsa.server.main.startup.StartupWarnings;
 
 import org.jspecify.annotations.Nullable;
 

@@ -29,12 +29,12 @@ import io.balsa.raft.log.snapshot.file.SnapshotReport;
 import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;
-import io.balsa.server.config.ServerConfig.LogKind;
-import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
-import io.balsa.server.service.backup.snapshot.SnapshotWriter;
-import io.balsa.server.startup.LogDirectories;
-import io.balsa.server.startup.StoppedMembers;
-import io.balsa.server.startup.directory.LogLocation.Subdirectories;
+import io.balsa.server.kernel.snapshot.SnapshotFile.Progress;
+import io.balsa.server.kernel.snapshot.SnapshotWriter;
+import io.balsa.server.main.config.ServerConfig.LogKind;
+import io.balsa.server.main.startup.LogDirectories;
+import io.balsa.server.main.startup.StoppedMembers;
+import io.balsa.server.main.startup.directory.LogLocation.Subdirectories;
 
 import org.jspecify.annotations.Nullable;
 

@@ -25,7 +25,7 @@ import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.Endpoint;
 import io.balsa.client.call.GrpcFailures;
-import io.balsa.server.service.debug.DebugRequests;
+import io.balsa.server.features.debug.DebugRequests;
 import io.balsa.wire.v1.AdminServiceGrpc;
 import io.balsa.wire.v1.ClusterHealth;
 import io.balsa.wire.v1.ClusterHealthRequest;

@@ -6,7 +6,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.cli.demo.Demo.DemoPrinter;
 import io.balsa.client.Endpoint;
-import io.balsa.server.config.Settings;
+import io.balsa.server.main.config.Settings;
 
 import java.io.BufferedReader;
 import java.io.IOException;

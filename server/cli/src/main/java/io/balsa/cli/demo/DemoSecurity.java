@@ -7,7 +7,7 @@ import io.balsa.cli.tls.Pki.Subject;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.ConnectionSecurity;
-import io.balsa.server.process.TlsDirectory.Port;
+import io.balsa.server.main.process.TlsDirectory.Port;
 
 import java.io.IOException;
 import java.nio.file.Path;

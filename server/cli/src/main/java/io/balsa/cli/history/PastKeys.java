@@ -8,8 +8,8 @@ import io.balsa.client.Bytes;
 import io.balsa.client.FailureReason;
 import io.balsa.client.KeyRange;
 import io.balsa.client.KeyValue;
-import io.balsa.server.service.backup.archive.BackupReader.RestoreTarget;
-import io.balsa.server.service.backup.archive.RestorePoint;
+import io.balsa.server.kernel.backup.archive.BackupReader.RestoreTarget;
+import io.balsa.server.kernel.backup.archive.RestorePoint;
 
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -7,7 +7,7 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.kv.store.auth.AuthRole;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.User;
-import io.balsa.server.service.codec.EtcdMessages;
+import io.balsa.server.kernel.codec.EtcdMessages;
 import io.balsa.wire.etcd.AuthEnableRequest;
 import io.balsa.wire.etcd.AuthGrpc;
 import io.balsa.wire.etcd.AuthGrpc.AuthBlockingStub;

@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 
 import io.balsa.cli.migrate.EtcdConnection.EtcdKeys;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.server.service.codec.EtcdMessages;
+import io.balsa.server.kernel.codec.EtcdMessages;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KeyValue;
 import io.balsa.wire.etcd.LeaseGrpc;

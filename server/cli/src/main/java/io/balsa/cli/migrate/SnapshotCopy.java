@@ -4,9 +4,9 @@ import io.balsa.base.disk.FileDisk;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.server.service.backup.snapshot.SnapshotFile;
-import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
-import io.balsa.server.service.codec.EtcdMessages;
+import io.balsa.server.kernel.codec.EtcdMessages;
+import io.balsa.server.kernel.snapshot.SnapshotFile;
+import io.balsa.server.kernel.snapshot.SnapshotFile.Progress;
 import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.SnapshotRequest;
 

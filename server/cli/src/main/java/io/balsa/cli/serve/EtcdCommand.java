@@ -4,7 +4,7 @@ import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.OutputOption.OutputFormat;
 import io.balsa.server.api.etcd.EtcdMaintenance;
-import io.balsa.server.config.Overrides;
+import io.balsa.server.main.config.Overrides;
 
 import org.slf4j.LoggerFactory;
 

@@ -1,6 +1,6 @@
 package io.balsa.cli.serve;
 
-import io.balsa.server.config.Settings;
+import io.balsa.server.main.config.Settings;
 
 import java.util.Locale;
 

@@ -11,14 +11,14 @@ import io.balsa.cli.serve.EtcdFlag.Translated;
 import io.balsa.cli.serve.EtcdFlags.Given;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.OutputJson;
-import io.balsa.server.config.ListenUrl;
-import io.balsa.server.config.Overrides;
-import io.balsa.server.config.Setting;
-import io.balsa.server.config.SettingType;
-import io.balsa.server.config.Settings;
-import io.balsa.server.service.membership.PeerUrls;
-import io.balsa.server.startup.StartException;
-import io.balsa.server.startup.etcd.EtcdDataDirectory;
+import io.balsa.server.kernel.membership.PeerUrls;
+import io.balsa.server.main.config.ListenUrl;
+import io.balsa.server.main.config.Overrides;
+import io.balsa.server.main.config.Setting;
+import io.balsa.server.main.config.SettingType;
+import io.balsa.server.main.config.Settings;
+import io.balsa.server.main.startup.StartException;
+import io.balsa.server.main.startup.etcd.EtcdDataDirectory;
 
 import org.jspecify.annotations.Nullable;
 

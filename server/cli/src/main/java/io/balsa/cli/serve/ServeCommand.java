@@ -2,9 +2,9 @@ package io.balsa.cli.serve;
 
 import io.balsa.cli.config.ConfigOptions;
 import io.balsa.cli.terminal.OutputOption;
-import io.balsa.server.config.Overrides;
-import io.balsa.server.config.Settings;
-import io.balsa.server.startup.etcd.EtcdDataDirectory;
+import io.balsa.server.main.config.Overrides;
+import io.balsa.server.main.config.Settings;
+import io.balsa.server.main.startup.etcd.EtcdDataDirectory;
 
 import org.jspecify.annotations.Nullable;
 

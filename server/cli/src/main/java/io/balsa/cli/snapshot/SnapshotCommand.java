@@ -4,7 +4,7 @@ import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.ProgressBar;
-import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
+import io.balsa.server.kernel.snapshot.SnapshotFile.Checksum;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -5,8 +5,8 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.ProgressBar;
-import io.balsa.server.service.backup.snapshot.SnapshotFile;
-import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
+import io.balsa.server.kernel.snapshot.SnapshotFile;
+import io.balsa.server.kernel.snapshot.SnapshotFile.Checksum;
 
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -10,9 +10,9 @@ import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy;
 import ch.qos.logback.core.util.FileSize;
 
-import io.balsa.server.config.ServerConfig;
-import io.balsa.server.config.Settings;
-import io.balsa.server.telemetry.logging.NonBlockingAppender;
+import io.balsa.server.main.config.ServerConfig;
+import io.balsa.server.main.config.Settings;
+import io.balsa.server.main.logging.NonBlockingAppender;
 
 import java.io.IOException;
 import java.util.Set;

@@ -5,10 +5,10 @@ import ch.qos.logback.classic.util.ContextInitializer;
 import ch.qos.logback.core.joran.spi.JoranException;
 
 import io.balsa.server.Server;
-import io.balsa.server.config.ServerConfig;
-import io.balsa.server.config.ServerConfig.Audit;
-import io.balsa.server.config.Settings;
-import io.balsa.server.telemetry.logging.JsonLines;
+import io.balsa.server.main.config.ServerConfig;
+import io.balsa.server.main.config.ServerConfig.Audit;
+import io.balsa.server.main.config.Settings;
+import io.balsa.server.main.logging.JsonLines;
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
 import io.netty.util.internal.logging.Slf4JLoggerFactory;

@@ -3,7 +3,7 @@ package io.balsa.cli.terminal;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
+import io.balsa.server.kernel.snapshot.SnapshotFile.Progress;
 
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -11,8 +11,8 @@ import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Table;
 import io.balsa.cli.tls.Pki.PemFiles;
 import io.balsa.cli.tls.Pki.Subject;
-import io.balsa.server.process.TlsDirectory;
-import io.balsa.server.process.TlsDirectory.Port;
+import io.balsa.server.main.process.TlsDirectory;
+import io.balsa.server.main.process.TlsDirectory.Port;
 import io.balsa.tls.CertificateNames;
 
 import org.jspecify.annotations.Nullable;

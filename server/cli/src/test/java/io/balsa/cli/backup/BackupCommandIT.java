@@ -12,12 +12,12 @@ import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import io.balsa.cli.CliRunner;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
-import io.balsa.server.config.ConfigException;
-import io.balsa.server.config.ConfigReader;
-import io.balsa.server.process.BackupStores;
-import io.balsa.server.service.backup.ContinuousBackup.BackupLocation;
-import io.balsa.server.service.time.TimeMarker.RevisionBump;
-import io.balsa.server.startup.StartException;
+import io.balsa.server.kernel.backup.ContinuousBackup.BackupLocation;
+import io.balsa.server.kernel.time.TimeMarker.RevisionBump;
+import io.balsa.server.main.config.ConfigException;
+import io.balsa.server.main.config.ConfigReader;
+import io.balsa.server.main.process.BackupStores;
+import io.balsa.server.main.startup.StartException;
 import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.BeforeAll;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.terminal.OutputJson;
-import io.balsa.server.config.ConfigReader;
-import io.balsa.server.config.Overrides;
-import io.balsa.server.config.Values.Effective;
+import io.balsa.server.main.config.ConfigReader;
+import io.balsa.server.main.config.Overrides;
+import io.balsa.server.main.config.Values.Effective;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -20,7 +20,7 @@ import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.spi.LogWrite;
 import io.balsa.server.Server;
-import io.balsa.server.config.ConfigReader;
+import io.balsa.server.main.config.ConfigReader;
 import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.BeforeEach;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.cli.demo.DemoMember.MemberProcess;
 import io.balsa.raft.model.MemberId;
-import io.balsa.server.config.ConfigReader;
-import io.balsa.server.config.Overrides;
+import io.balsa.server.main.config.ConfigReader;
+import io.balsa.server.main.config.Overrides;
 
 import org.junit.jupiter.api.Test;
 

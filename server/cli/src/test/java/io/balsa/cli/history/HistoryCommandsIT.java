@@ -14,7 +14,7 @@ import io.balsa.client.KeyRange;
 import io.balsa.client.Operation;
 import io.balsa.client.Transaction;
 import io.balsa.server.Server;
-import io.balsa.server.config.ConfigReader;
+import io.balsa.server.main.config.ConfigReader;
 import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.BeforeEach;

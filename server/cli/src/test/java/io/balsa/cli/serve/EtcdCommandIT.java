@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.cli.CliRunner;
 import io.balsa.raft.testkit.network.FreePorts;
-import io.balsa.server.config.ConfigReader;
-import io.balsa.server.config.Overrides;
-import io.balsa.server.startup.IntentReader;
+import io.balsa.server.main.config.ConfigReader;
+import io.balsa.server.main.config.Overrides;
+import io.balsa.server.main.startup.IntentReader;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;

@@ -11,10 +11,10 @@ import io.balsa.cli.serve.EtcdFlag.Ignored;
 import io.balsa.cli.serve.EtcdFlag.Refused;
 import io.balsa.cli.serve.EtcdFlag.Removed;
 import io.balsa.cli.serve.EtcdFlag.Renamed;
-import io.balsa.server.config.ConfigException;
-import io.balsa.server.config.ConfigReader;
-import io.balsa.server.config.Setting;
-import io.balsa.server.config.Settings;
+import io.balsa.server.main.config.ConfigException;
+import io.balsa.server.main.config.ConfigReader;
+import io.balsa.server.main.config.Setting;
+import io.balsa.server.main.config.Settings;
 
 import org.junit.jupiter.api.Test;
 

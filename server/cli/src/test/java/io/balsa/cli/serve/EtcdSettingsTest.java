@@ -3,13 +3,13 @@ package io.balsa.cli.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.server.config.ConfigException;
-import io.balsa.server.config.ConfigReader;
-import io.balsa.server.config.ServerConfig;
-import io.balsa.server.config.ServerConfig.Format;
-import io.balsa.server.config.ServerConfig.Level;
-import io.balsa.server.config.Settings;
-import io.balsa.server.net.limit.ClientPortLimits.KeepAlive;
+import io.balsa.server.main.config.ConfigException;
+import io.balsa.server.main.config.ConfigReader;
+import io.balsa.server.main.config.ServerConfig;
+import io.balsa.server.main.config.ServerConfig.Format;
+import io.balsa.server.main.config.ServerConfig.Level;
+import io.balsa.server.main.config.Settings;
+import io.balsa.server.port.limit.ClientPortLimits.KeepAlive;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.testkit.certificate.TestAuthority;
-import io.balsa.server.config.ConfigReader;
-import io.balsa.server.config.ServerConfig.Security;
+import io.balsa.server.main.config.ConfigReader;
+import io.balsa.server.main.config.ServerConfig.Security;
 import io.balsa.tls.TlsPolicy.AllowedNames;
 import io.balsa.tls.TlsPolicy.Protocols;
 import io.balsa.tls.TlsPolicy.Verification;

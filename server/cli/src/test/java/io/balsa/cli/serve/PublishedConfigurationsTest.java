@@ -3,8 +3,8 @@ package io.balsa.cli.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.testkit.certificate.TestAuthority;
-import io.balsa.server.config.ConfigException;
-import io.balsa.server.config.ConfigReader;
+import io.balsa.server.main.config.ConfigException;
+import io.balsa.server.main.config.ConfigReader;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;

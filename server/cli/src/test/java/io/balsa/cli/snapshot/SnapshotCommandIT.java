@@ -15,10 +15,10 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
-import io.balsa.server.config.ConfigReader;
-import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
-import io.balsa.server.service.backup.snapshot.SnapshotWriter;
-import io.balsa.server.service.time.TimeMarker.RevisionBump;
+import io.balsa.server.kernel.snapshot.SnapshotFile.Progress;
+import io.balsa.server.kernel.snapshot.SnapshotWriter;
+import io.balsa.server.kernel.time.TimeMarker.RevisionBump;
+import io.balsa.server.main.config.ConfigReader;
 import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;

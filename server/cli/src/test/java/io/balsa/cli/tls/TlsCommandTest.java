@@ -9,8 +9,8 @@ import io.balsa.cli.CliRunner;
 import io.balsa.cli.CliRunner.Outcome;
 import io.balsa.cli.tls.Pki.PemFiles;
 import io.balsa.cli.tls.Pki.Subject;
-import io.balsa.server.process.TlsDirectory;
-import io.balsa.server.process.TlsDirectory.Port;
+import io.balsa.server.main.process.TlsDirectory;
+import io.balsa.server.main.process.TlsDirectory.Port;
 import io.balsa.tls.CertificateNames;
 
 import org.bouncycastle.cert.X509CertificateHolder;

@@ -1,8 +1,8 @@
 package io.balsa.simulator.cluster;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.server.service.member.Member;
-import io.balsa.server.startup.ClientApis;
+import io.balsa.server.kernel.member.Member;
+import io.balsa.server.main.startup.ClientApis;
 import io.balsa.simulator.world.SimulatedProcess;
 
 import java.util.List;

@@ -3,8 +3,8 @@ package io.balsa.simulator.cluster;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.server.service.lifecycle.Supervisor.PeerNetwork;
-import io.balsa.server.service.membership.Address;
+import io.balsa.server.kernel.lifecycle.Supervisor.PeerNetwork;
+import io.balsa.server.kernel.membership.Address;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinResponse;
 

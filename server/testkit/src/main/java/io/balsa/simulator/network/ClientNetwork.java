@@ -3,7 +3,7 @@ package io.balsa.simulator.network;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.testkit.world.Delay;
-import io.balsa.server.net.grpc.GrpcServices;
+import io.balsa.server.port.grpc.GrpcServices;
 import io.balsa.simulator.world.SimulatedProcess;
 import io.balsa.simulator.world.World;
 import io.grpc.ServerServiceDefinition;

@@ -1,10 +1,10 @@
 package io.balsa.simulator.network;
 
-import io.balsa.server.net.grpc.GrpcCalls;
-import io.balsa.server.net.large.MessagePieces.Piece;
-import io.balsa.server.net.large.MessageSink;
-import io.balsa.server.net.large.MessageSink.AssemblingSink;
-import io.balsa.server.net.large.MessageSink.MessageEncoding;
+import io.balsa.server.port.grpc.GrpcCalls;
+import io.balsa.server.port.large.MessagePieces.Piece;
+import io.balsa.server.port.large.MessageSink;
+import io.balsa.server.port.large.MessageSink.AssemblingSink;
+import io.balsa.server.port.large.MessageSink.MessageEncoding;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.Metadata;

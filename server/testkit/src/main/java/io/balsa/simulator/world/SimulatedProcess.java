@@ -2,9 +2,9 @@ package io.balsa.simulator.world;
 
 import io.balsa.base.thread.Lane;
 import io.balsa.raft.testkit.world.SimulatedRuntime;
-import io.balsa.server.service.memory.Ledger;
-import io.balsa.server.service.runtime.Scheduler;
-import io.balsa.server.service.runtime.ServiceRuntime;
+import io.balsa.server.kernel.runtime.Scheduler;
+import io.balsa.server.kernel.runtime.ServiceRuntime;
+import io.balsa.server.kernel.runtime.memory.Ledger;
 
 import java.time.InstantSource;
 import java.util.ArrayDeque;

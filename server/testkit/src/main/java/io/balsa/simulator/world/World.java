@@ -6,7 +6,7 @@ import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.simulation.Coverage;
 import io.balsa.raft.testkit.world.SimulatedTime;
 import io.balsa.raft.testkit.world.Trace;
-import io.balsa.server.service.request.FailureCauses;
+import io.balsa.server.kernel.request.FailureCauses;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.balsa.scenarios.deploy;
 
-import io.balsa.server.config.ConfigException;
-import io.balsa.server.config.ConfigReader;
-import io.balsa.server.config.Overrides;
-import io.balsa.server.config.ServerConfig;
+import io.balsa.server.main.config.ConfigException;
+import io.balsa.server.main.config.ConfigReader;
+import io.balsa.server.main.config.Overrides;
+import io.balsa.server.main.config.ServerConfig;
 
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,8 +2,8 @@ package io.balsa.scenarios.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.server.config.ListenUrl;
-import io.balsa.server.config.Listener.Purpose;
+import io.balsa.server.main.config.ListenUrl;
+import io.balsa.server.main.config.Listener.Purpose;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

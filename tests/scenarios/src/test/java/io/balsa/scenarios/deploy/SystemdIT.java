@@ -7,8 +7,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.cli.serve.ServeCommand;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.server.config.ConfigReader;
-import io.balsa.server.config.Overrides;
+import io.balsa.server.main.config.ConfigReader;
+import io.balsa.server.main.config.Overrides;
 
 import org.junit.jupiter.api.Test;
 

@@ -8,8 +8,8 @@ import io.balsa.client.LeaseState;
 import io.balsa.client.recipes.HeldLock;
 import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.server.VirtualMembers;
-import io.balsa.server.service.backup.restore.RestoredStore;
-import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
+import io.balsa.server.kernel.restore.RestoredStore;
+import io.balsa.server.kernel.snapshot.SnapshotFile.Progress;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 

@@ -36,9 +36,9 @@ record PlantedBug(String name, Path file, List<Change> changes) {
         return new PlantedBug(name, Path.of(file), List.of(changes));
     }
 
-    /// @param type relative to the package `io.balsa.server.service`, such as `lock/Locks`
-    static PlantedBug inService(String name, String type, Change... changes) {
-        return in("server/service/src/main/java/io/balsa/server/service", name, type, changes);
+    /// @param type relative to the package `io.balsa.server.kernel`, such as `lock/Locks`
+    static PlantedBug inKernel(String name, String type, Change... changes) {
+        return in("server/kernel/src/main/java/io/balsa/server/kernel", name, type, changes);
     }
 
     /// @param type relative to the package `io.balsa.kv.store`, such as `mvcc/ReadView`

@@ -5,7 +5,7 @@ import static io.balsa.verification.mutation.BugSearch.with;
 import static io.balsa.verification.mutation.PlantedBug.inCore;
 import static io.balsa.verification.mutation.PlantedBug.inFile;
 import static io.balsa.verification.mutation.PlantedBug.inHost;
-import static io.balsa.verification.mutation.PlantedBug.inService;
+import static io.balsa.verification.mutation.PlantedBug.inKernel;
 import static io.balsa.verification.mutation.PlantedBug.inStore;
 
 import io.balsa.simulator.WorkloadKind;
@@ -162,7 +162,7 @@ final class PlantedBugs {
                 new Case(
                         search,
                         Linearizability.class,
-                        inService(
+                        inKernel(
                                 "linearizable reads are served from the member's own state",
                                 "store/ReplicatedStore",
                                 new Change(
@@ -192,7 +192,7 @@ final class PlantedBugs {
                 new Case(
                         search,
                         WatchesAreReliable.class,
-                        inService(
+                        inKernel(
                                 "a watch skips compacted revisions",
                                 "watch/EventDispatcher",
                                 new Change(
@@ -202,7 +202,7 @@ final class PlantedBugs {
                 new Case(
                         search,
                         WatchesAreOrdered.class,
-                        inService(
+                        inKernel(
                                 "events are sent in the order of their keys",
                                 "watch/EventDelivery",
                                 new Change(
@@ -211,7 +211,7 @@ final class PlantedBugs {
                 new Case(
                         search,
                         WatchesAreBookmarkable.class,
-                        inService(
+                        inKernel(
                                 "a progress notification overtakes watches that are behind",
                                 "watch/WatchStream",
                                 new Change(
@@ -240,7 +240,7 @@ final class PlantedBugs {
                 new Case(
                         with(WorkloadKind.LOCKS, WorkloadKind.ELECTIONS),
                         MutualExclusion.class,
-                        inService(
+                        inKernel(
                                 "cancelling its other request deletes the key of a holder",
                                 "lock/LockAttempt",
                                 new Change(
@@ -260,7 +260,7 @@ final class PlantedBugs {
                 new Case(
                         search,
                         NoResponseWithoutPermission.class,
-                        inService(
+                        inKernel(
                                 "a member authorizes requests before it has caught up",
                                 "pipeline/AccessControl",
                                 new Change("return store.hasCaughtUp()", "return true"))),
@@ -274,9 +274,9 @@ final class PlantedBugs {
                 new Case(
                         search,
                         ChangesAreAudited.class,
-                        inService(
+                        inKernel(
                                 "the audit log treats a backup as an ordinary read",
-                                "backup/BackupRequests",
+                                "snapshot/SnapshotRequests",
                                 new Change("AuditEvent.change(", "AuditEvent.read("))));
     }
 
@@ -311,7 +311,7 @@ final class PlantedBugs {
                 new Case(
                         in(Simulator.BACKUP),
                         RestorePointsEqualTheStore.class,
-                        inService(
+                        inKernel(
                                 "the failure of an upload is ignored",
                                 "backup/ChangeUploader",
                                 new Change(
@@ -321,9 +321,9 @@ final class PlantedBugs {
                 new Case(
                         with(WorkloadKind.BACKUPS),
                         BackupsEqualTheStore.class,
-                        inService(
+                        inKernel(
                                 "a backup omits the first lease",
-                                "backup/snapshot/SnapshotWriter",
+                                "snapshot/SnapshotWriter",
                                 new Change(
                                         "var lease : inOrder",
                                         "var lease : inOrder.stream().skip(1).toList()"))));
@@ -335,7 +335,7 @@ final class PlantedBugs {
                 new Case(
                         in(Simulator.RECOVERY),
                         LastCopiesStay.class,
-                        inService(
+                        inKernel(
                                 "a damaged member gives up its data as soon as it has asked",
                                 "lifecycle/Rules",
                                 new Change(
@@ -344,28 +344,28 @@ final class PlantedBugs {
                 new Case(
                         in(Simulator.RECOVERY),
                         OneHistoryServes.class,
-                        inService(
+                        inKernel(
                                 "a cluster does not yield to the one that was forced from it",
                                 "lifecycle/Rules",
                                 new Change("!isSuperseded && !isSucceeded", "!isSuperseded"))),
                 new Case(
                         in(Simulator.AUTOPILOT),
                         OnlyOneCluster.class,
-                        inService(
+                        inKernel(
                                 "an address that does not respond counts as empty",
                                 "lifecycle/Rules",
                                 new Change("!survey.isComplete()", "false"))),
                 new Case(
                         operator,
                         VersionWaitsForAllMembers.class,
-                        inService(
+                        inKernel(
                                 "the previous version counts as new enough",
                                 "store/ClusterVersion",
                                 new Change("orElse(-1) < version", "orElse(-1) < version - 1"))),
                 new Case(
                         operator,
                         HealthChecksAreTruthful.class,
-                        inService(
+                        inKernel(
                                 "a local read proves readiness",
                                 "health/ReadinessProbe",
                                 new Change("store.confirm(TIMEOUT)", "store.freeCompacted()"))));

@@ -58,7 +58,7 @@ class RacesTest {
                                             "var isIntact = isIntact(position);",
                                             "var isIntact = true;")),
                             Scenario.WATCH_DELIVERY,
-                            PlantedBug.inService(
+                            PlantedBug.inKernel(
                                     "the hub sleeps without a last look at the changes",
                                     "watch/WatchHub",
                                     new Change(

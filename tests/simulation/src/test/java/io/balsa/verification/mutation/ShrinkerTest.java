@@ -14,7 +14,7 @@ class ShrinkerTest {
     @Test
     void reducesABugThatNeedsNoFaultToOneClientAndAShortStory() throws Exception {
         var bug =
-                PlantedBug.inService(
+                PlantedBug.inKernel(
                         "a request that has succeeded stays among those in flight",
                         "request/RetryingRequest",
                         new Change("deadlines.remove(this);\n        try {", "try {"),

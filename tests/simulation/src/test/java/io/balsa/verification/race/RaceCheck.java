@@ -1,7 +1,7 @@
 package io.balsa.verification.race;
 
 import io.balsa.raft.node.loop.LaneRaces;
-import io.balsa.server.service.watch.WatchRaces;
+import io.balsa.server.kernel.watch.WatchRaces;
 
 import org.jetbrains.lincheck.Lincheck;
 import org.jetbrains.lincheck.LincheckSettings;

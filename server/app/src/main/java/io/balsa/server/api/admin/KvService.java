@@ -1,7 +1,7 @@
 package io.balsa.server.api.admin;
 
-import static io.balsa.server.service.codec.ByteStrings.bytes;
-import static io.balsa.server.service.codec.ByteStrings.string;
+import static io.balsa.server.kernel.codec.ByteStrings.bytes;
+import static io.balsa.server.kernel.codec.ByteStrings.string;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.command.Command.LeaseCopy;
@@ -18,16 +18,16 @@ import io.balsa.raft.Consistency;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.Response;
 import io.balsa.server.api.etcd.SessionHeader;
-import io.balsa.server.net.large.LazyMessage;
-import io.balsa.server.net.large.LazyMessage.WireFields;
-import io.balsa.server.service.codec.ByteStrings;
-import io.balsa.server.service.pipeline.Pipeline;
-import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.pipeline.StoreRequests;
-import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.store.ReplicatedStore.IdempotencyToken;
-import io.balsa.server.service.store.StoreResult;
-import io.balsa.server.service.time.TimeMarker;
+import io.balsa.server.kernel.codec.ByteStrings;
+import io.balsa.server.kernel.pipeline.Pipeline;
+import io.balsa.server.kernel.pipeline.Request;
+import io.balsa.server.kernel.pipeline.StoreRequests;
+import io.balsa.server.kernel.request.RequestFailure;
+import io.balsa.server.kernel.store.ReplicatedStore.IdempotencyToken;
+import io.balsa.server.kernel.store.StoreResult;
+import io.balsa.server.kernel.time.TimeMarker;
+import io.balsa.server.port.large.LazyMessage;
+import io.balsa.server.port.large.LazyMessage.WireFields;
 import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.ExecuteRequest.CommandCase;
 import io.balsa.wire.v1.ExecuteResponse;

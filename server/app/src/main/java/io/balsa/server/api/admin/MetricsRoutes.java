@@ -2,14 +2,14 @@ package io.balsa.server.api.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.server.net.http.BadRequest;
-import io.balsa.server.net.http.HttpHandler;
-import io.balsa.server.net.http.HttpRequest;
-import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.net.http.Json;
-import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.telemetry.metrics.RecentMetrics;
-import io.balsa.server.telemetry.metrics.ServerMetrics;
+import io.balsa.server.api.metrics.RecentMetrics;
+import io.balsa.server.api.metrics.ServerMetrics;
+import io.balsa.server.kernel.pipeline.Request;
+import io.balsa.server.port.http.BadRequest;
+import io.balsa.server.port.http.HttpHandler;
+import io.balsa.server.port.http.HttpRequest;
+import io.balsa.server.port.http.HttpResponse;
+import io.balsa.server.port.http.Json;
 
 import tools.jackson.databind.node.ArrayNode;
 

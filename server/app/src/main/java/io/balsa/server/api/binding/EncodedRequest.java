@@ -10,8 +10,8 @@ import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 
-import io.balsa.server.net.grpc.CallErrorInterceptor;
-import io.balsa.server.service.pipeline.Pipeline;
+import io.balsa.server.kernel.pipeline.Pipeline;
+import io.balsa.server.port.grpc.CallErrorInterceptor;
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;

@@ -1,19 +1,19 @@
 package io.balsa.server.api.binding;
 
-import io.balsa.server.net.http.BadRequest;
-import io.balsa.server.net.http.HttpHandler;
-import io.balsa.server.net.http.HttpMethod;
-import io.balsa.server.net.http.HttpRequest;
-import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.net.http.HttpRoutes;
-import io.balsa.server.service.pipeline.Call;
-import io.balsa.server.service.pipeline.EndpointRules;
-import io.balsa.server.service.pipeline.Endpoints;
-import io.balsa.server.service.pipeline.Pipeline;
-import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.request.CallerCredentials;
-import io.balsa.server.service.request.FailureCauses;
-import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.kernel.pipeline.Call;
+import io.balsa.server.kernel.pipeline.EndpointRules;
+import io.balsa.server.kernel.pipeline.Endpoints;
+import io.balsa.server.kernel.pipeline.Pipeline;
+import io.balsa.server.kernel.pipeline.Request;
+import io.balsa.server.kernel.request.CallerCredentials;
+import io.balsa.server.kernel.request.FailureCauses;
+import io.balsa.server.kernel.request.RequestFailure;
+import io.balsa.server.port.http.BadRequest;
+import io.balsa.server.port.http.HttpHandler;
+import io.balsa.server.port.http.HttpMethod;
+import io.balsa.server.port.http.HttpRequest;
+import io.balsa.server.port.http.HttpResponse;
+import io.balsa.server.port.http.HttpRoutes;
 
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;

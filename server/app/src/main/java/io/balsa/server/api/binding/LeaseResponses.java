@@ -9,13 +9,13 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult.RangeResult;
-import io.balsa.server.net.large.LazyMessage;
-import io.balsa.server.service.lease.LeaseRequests;
-import io.balsa.server.service.lease.LeaseRequests.Found;
-import io.balsa.server.service.lease.LeaseRequests.Status;
-import io.balsa.server.service.pipeline.Call;
-import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.store.StoreResult;
+import io.balsa.server.kernel.lease.LeaseRequests;
+import io.balsa.server.kernel.lease.LeaseRequests.Found;
+import io.balsa.server.kernel.lease.LeaseRequests.Status;
+import io.balsa.server.kernel.pipeline.Call;
+import io.balsa.server.kernel.pipeline.Request;
+import io.balsa.server.kernel.store.StoreResult;
+import io.balsa.server.port.large.LazyMessage;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.balsa.server.api.binding;
 
-import io.balsa.server.service.pipeline.Call;
-import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.request.RequestMemory;
+import io.balsa.server.kernel.pipeline.Call;
+import io.balsa.server.kernel.request.RequestFailure;
+import io.balsa.server.kernel.request.RequestMemory;
 import io.balsa.wire.v1.Reason;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;

@@ -1,8 +1,8 @@
 package io.balsa.server.api.binding;
 
-import io.balsa.server.net.large.LazyMessage;
-import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.store.StoreResult;
+import io.balsa.server.kernel.pipeline.Request;
+import io.balsa.server.kernel.store.StoreResult;
+import io.balsa.server.port.large.LazyMessage;
 
 import java.util.function.Function;
 import java.util.function.Supplier;

@@ -2,11 +2,11 @@ package io.balsa.server.api.binding;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import io.balsa.server.net.grpc.GrpcCalls;
-import io.balsa.server.net.large.MessageSink;
-import io.balsa.server.service.pipeline.Call;
-import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.runtime.ServiceRuntime;
+import io.balsa.server.kernel.pipeline.Call;
+import io.balsa.server.kernel.request.RequestFailure;
+import io.balsa.server.kernel.runtime.ServiceRuntime;
+import io.balsa.server.port.grpc.GrpcCalls;
+import io.balsa.server.port.large.MessageSink;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.StatusException;

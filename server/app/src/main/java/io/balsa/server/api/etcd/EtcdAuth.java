@@ -1,6 +1,6 @@
 package io.balsa.server.api.etcd;
 
-import static io.balsa.server.service.codec.ByteStrings.bytes;
+import static io.balsa.server.kernel.codec.ByteStrings.bytes;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
@@ -26,15 +26,15 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.raft.Consistency;
 import io.balsa.server.api.binding.GrpcService;
-import io.balsa.server.service.auth.Login;
-import io.balsa.server.service.auth.Passwords;
-import io.balsa.server.service.codec.EtcdMessages;
-import io.balsa.server.service.pipeline.AuditEvent;
-import io.balsa.server.service.pipeline.Pipeline;
-import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.pipeline.StoreRequests;
-import io.balsa.server.service.request.PermissionCheck;
-import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.kernel.auth.Login;
+import io.balsa.server.kernel.auth.Passwords;
+import io.balsa.server.kernel.codec.EtcdMessages;
+import io.balsa.server.kernel.pipeline.AuditEvent;
+import io.balsa.server.kernel.pipeline.Pipeline;
+import io.balsa.server.kernel.pipeline.Request;
+import io.balsa.server.kernel.pipeline.StoreRequests;
+import io.balsa.server.kernel.request.PermissionCheck;
+import io.balsa.server.kernel.request.RequestFailure;
 import io.balsa.wire.etcd.AuthDisableResponse;
 import io.balsa.wire.etcd.AuthEnableResponse;
 import io.balsa.wire.etcd.AuthGrpc;

@@ -10,14 +10,14 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.server.api.binding.GrpcService;
-import io.balsa.server.service.membership.ClusterAdmin.ClusterChange;
-import io.balsa.server.service.membership.PeerUrls;
-import io.balsa.server.service.pipeline.MembershipRequests;
-import io.balsa.server.service.pipeline.Pipeline;
-import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.request.PermissionCheck;
-import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.kernel.membership.ClusterAdmin.ClusterChange;
+import io.balsa.server.kernel.membership.PeerUrls;
+import io.balsa.server.kernel.pipeline.MembershipRequests;
+import io.balsa.server.kernel.pipeline.Pipeline;
+import io.balsa.server.kernel.pipeline.Request;
+import io.balsa.server.kernel.request.PermissionCheck;
+import io.balsa.server.kernel.request.RequestFailure;
+import io.balsa.server.kernel.store.ReplicatedStore;
 import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.Member;
 import io.balsa.wire.etcd.MemberAddRequest;
@@ -55,7 +55,7 @@ public final class EtcdCluster {
     /// @param usualPeerUrl the URL of a peer address for which no other has been given
     /// @param isStrict whether the leader rejects an addition or a removal that would have to wait
     public EtcdCluster(
-            io.balsa.server.service.member.Member self,
+            io.balsa.server.kernel.member.Member self,
             ResponseHeaders headers,
             UnaryOperator<String> usualPeerUrl,
             boolean isStrict) {

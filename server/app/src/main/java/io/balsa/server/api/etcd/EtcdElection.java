@@ -1,16 +1,16 @@
 package io.balsa.server.api.etcd;
 
-import static io.balsa.server.service.codec.ByteStrings.bytes;
+import static io.balsa.server.kernel.codec.ByteStrings.bytes;
 
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.ServerStream;
-import io.balsa.server.service.codec.ByteStrings;
-import io.balsa.server.service.codec.EtcdMessages;
-import io.balsa.server.service.lock.ClientElections;
-import io.balsa.server.service.lock.ClientElections.Leader;
-import io.balsa.server.service.lock.ElectionObservation;
-import io.balsa.server.service.pipeline.Pipeline;
-import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.kernel.codec.ByteStrings;
+import io.balsa.server.kernel.codec.EtcdMessages;
+import io.balsa.server.kernel.lock.ClientElections;
+import io.balsa.server.kernel.lock.ClientElections.Leader;
+import io.balsa.server.kernel.lock.ElectionObservation;
+import io.balsa.server.kernel.pipeline.Pipeline;
+import io.balsa.server.kernel.pipeline.Request;
 import io.balsa.wire.etcd.CampaignRequest;
 import io.balsa.wire.etcd.CampaignResponse;
 import io.balsa.wire.etcd.ElectionGrpc;

@@ -1,13 +1,13 @@
 package io.balsa.server.api.etcd;
 
-import static io.balsa.server.service.codec.ByteStrings.bytes;
+import static io.balsa.server.kernel.codec.ByteStrings.bytes;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.server.api.binding.GrpcService;
-import io.balsa.server.service.codec.ByteStrings;
-import io.balsa.server.service.lock.Locks;
-import io.balsa.server.service.pipeline.Pipeline;
-import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.kernel.codec.ByteStrings;
+import io.balsa.server.kernel.lock.Locks;
+import io.balsa.server.kernel.pipeline.Pipeline;
+import io.balsa.server.kernel.pipeline.Request;
 import io.balsa.wire.etcd.LockGrpc;
 import io.balsa.wire.etcd.LockRequest;
 import io.balsa.wire.etcd.LockResponse;

@@ -14,19 +14,19 @@ import io.balsa.raft.Consistency;
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.ServerStream;
-import io.balsa.server.service.admission.WorkClass;
-import io.balsa.server.service.backup.BackupRequests;
-import io.balsa.server.service.backup.snapshot.SnapshotWriter;
-import io.balsa.server.service.membership.ClusterAdmin.ClusterChange;
-import io.balsa.server.service.pipeline.Call;
-import io.balsa.server.service.pipeline.MembershipRequests;
-import io.balsa.server.service.pipeline.Pipeline;
-import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.pipeline.StoreRequests;
-import io.balsa.server.service.request.PermissionCheck;
-import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.runtime.ServiceRuntime;
-import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.kernel.membership.ClusterAdmin.ClusterChange;
+import io.balsa.server.kernel.pipeline.Call;
+import io.balsa.server.kernel.pipeline.MembershipRequests;
+import io.balsa.server.kernel.pipeline.Pipeline;
+import io.balsa.server.kernel.pipeline.Request;
+import io.balsa.server.kernel.pipeline.StoreRequests;
+import io.balsa.server.kernel.request.PermissionCheck;
+import io.balsa.server.kernel.request.RequestFailure;
+import io.balsa.server.kernel.request.admission.WorkClass;
+import io.balsa.server.kernel.runtime.ServiceRuntime;
+import io.balsa.server.kernel.snapshot.SnapshotRequests;
+import io.balsa.server.kernel.snapshot.SnapshotWriter;
+import io.balsa.server.kernel.store.ReplicatedStore;
 import io.balsa.wire.etcd.AlarmMember;
 import io.balsa.wire.etcd.AlarmRequest;
 import io.balsa.wire.etcd.AlarmRequest.AlarmAction;
@@ -82,12 +82,12 @@ public final class EtcdMaintenance {
     private final StoreRequests requests;
     private final MembershipRequests changes;
     private final ResponseHeaders headers;
-    private final BackupRequests backups;
+    private final SnapshotRequests backups;
 
     public EtcdMaintenance(
             StoreRequests requests,
             MembershipRequests changes,
-            BackupRequests backups,
+            SnapshotRequests backups,
             ResponseHeaders headers) {
         this.store = requests.store();
         this.requests = requests;
@@ -308,7 +308,7 @@ public final class EtcdMaintenance {
 
     /// Streams a snapshot as fast as its client reads, however slowly. A client that stops reading
     /// is cut off, because the snapshot keeps disk space from being freed.
-    static final class SnapshotStream extends OutputStream implements BackupRequests.Download {
+    static final class SnapshotStream extends OutputStream implements SnapshotRequests.Download {
         private static final int PART_BYTES = 1 << 16;
 
         private static final long STALL_MINUTES_MAX = 5;

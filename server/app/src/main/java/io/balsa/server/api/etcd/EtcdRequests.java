@@ -1,6 +1,6 @@
 package io.balsa.server.api.etcd;
 
-import static io.balsa.server.service.codec.ByteStrings.bytes;
+import static io.balsa.server.kernel.codec.ByteStrings.bytes;
 
 import com.google.protobuf.ByteString;
 

@@ -1,9 +1,9 @@
 package io.balsa.server.api.etcd;
 
 import io.balsa.server.api.binding.GrpcService;
-import io.balsa.server.service.pipeline.Pipeline;
-import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.watch.WatchHub;
+import io.balsa.server.kernel.pipeline.Pipeline;
+import io.balsa.server.kernel.store.ReplicatedStore;
+import io.balsa.server.kernel.watch.WatchHub;
 import io.balsa.wire.etcd.WatchGrpc;
 import io.grpc.BindableService;
 

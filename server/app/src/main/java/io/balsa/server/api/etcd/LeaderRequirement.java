@@ -1,6 +1,6 @@
 package io.balsa.server.api.etcd;
 
-import io.balsa.server.service.health.LeaderPresence;
+import io.balsa.server.kernel.health.LeaderPresence;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;

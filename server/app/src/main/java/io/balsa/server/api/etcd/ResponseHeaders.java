@@ -3,9 +3,9 @@ package io.balsa.server.api.etcd;
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.model.MemberId;
-import io.balsa.server.service.request.CallerContext;
-import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.store.StoreResult;
+import io.balsa.server.kernel.request.CallerContext;
+import io.balsa.server.kernel.store.ReplicatedStore;
+import io.balsa.server.kernel.store.StoreResult;
 import io.balsa.wire.etcd.ResponseHeader;
 
 import java.util.concurrent.CompletableFuture;

@@ -4,8 +4,8 @@ import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.InvalidProtocolBufferException;
 
 import io.balsa.kv.store.model.SessionSerial;
-import io.balsa.server.service.codec.ByteStrings;
-import io.balsa.server.service.store.ReplicatedStore.IdempotencyToken;
+import io.balsa.server.kernel.codec.ByteStrings;
+import io.balsa.server.kernel.store.ReplicatedStore.IdempotencyToken;
 import io.balsa.wire.v1.IdempotencyKey;
 import io.grpc.Metadata;
 import io.grpc.Status;

@@ -2,12 +2,12 @@ package io.balsa.server.api.etcd;
 
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.server.api.etcd.EtcdResponses.KeyValueEncoding;
-import io.balsa.server.net.large.LazyMessage;
-import io.balsa.server.net.large.LazyMessage.WireFields;
-import io.balsa.server.service.codec.EtcdMessages;
-import io.balsa.server.service.watch.EventBatch;
-import io.balsa.server.service.watch.WatchEvent;
-import io.balsa.server.service.watch.Watcher;
+import io.balsa.server.kernel.codec.EtcdMessages;
+import io.balsa.server.kernel.watch.EventBatch;
+import io.balsa.server.kernel.watch.WatchEvent;
+import io.balsa.server.kernel.watch.Watcher;
+import io.balsa.server.port.large.LazyMessage;
+import io.balsa.server.port.large.LazyMessage.WireFields;
 import io.balsa.wire.etcd.Event;
 import io.balsa.wire.etcd.Event.EventType;
 import io.balsa.wire.etcd.WatchResponse;

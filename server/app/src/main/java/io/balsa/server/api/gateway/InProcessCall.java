@@ -1,12 +1,12 @@
 package io.balsa.server.api.gateway;
 
-import io.balsa.server.net.grpc.GrpcCalls;
-import io.balsa.server.net.http.HttpRequest.HttpConnection;
-import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.net.large.MessageSink;
-import io.balsa.server.service.memory.Ledger.Account;
-import io.balsa.server.service.memory.MemoryBudget;
-import io.balsa.server.service.request.RequestMemory;
+import io.balsa.server.kernel.request.RequestMemory;
+import io.balsa.server.kernel.runtime.memory.Ledger.Account;
+import io.balsa.server.kernel.runtime.memory.MemoryBudget;
+import io.balsa.server.port.grpc.GrpcCalls;
+import io.balsa.server.port.http.HttpRequest.HttpConnection;
+import io.balsa.server.port.http.HttpResponse;
+import io.balsa.server.port.large.MessageSink;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Grpc;

@@ -8,11 +8,11 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 
-import io.balsa.server.net.large.LazyMessage;
-import io.balsa.server.net.large.LazyMessage.Leaf;
-import io.balsa.server.net.large.LazyMessage.Parent;
-import io.balsa.server.net.large.MessageSink.MessageEncoding;
-import io.balsa.server.service.request.CallerContext;
+import io.balsa.server.kernel.request.CallerContext;
+import io.balsa.server.port.large.LazyMessage;
+import io.balsa.server.port.large.LazyMessage.Leaf;
+import io.balsa.server.port.large.LazyMessage.Parent;
+import io.balsa.server.port.large.MessageSink.MessageEncoding;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
 import io.netty.buffer.ByteBuf;

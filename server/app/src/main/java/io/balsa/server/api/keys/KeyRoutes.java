@@ -1,8 +1,8 @@
 package io.balsa.server.api.keys;
 
-import static io.balsa.server.net.http.HttpMethod.DELETE;
-import static io.balsa.server.net.http.HttpMethod.GET;
-import static io.balsa.server.net.http.HttpMethod.POST;
+import static io.balsa.server.port.http.HttpMethod.DELETE;
+import static io.balsa.server.port.http.HttpMethod.GET;
+import static io.balsa.server.port.http.HttpMethod.POST;
 
 import io.balsa.kv.store.index.OrderedKeyValues;
 import io.balsa.kv.store.model.Bytes;
@@ -12,17 +12,17 @@ import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.Consistency;
 import io.balsa.server.api.binding.HttpApi;
-import io.balsa.server.net.http.BadRequest;
-import io.balsa.server.net.http.HttpRequest;
-import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.net.http.Json;
-import io.balsa.server.service.lease.LeaseRequests;
-import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.pipeline.StoreRequests;
-import io.balsa.server.service.request.PermissionCheck;
-import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.request.RequestFailure.Outcome;
-import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.kernel.lease.LeaseRequests;
+import io.balsa.server.kernel.pipeline.Request;
+import io.balsa.server.kernel.pipeline.StoreRequests;
+import io.balsa.server.kernel.request.PermissionCheck;
+import io.balsa.server.kernel.request.RequestFailure;
+import io.balsa.server.kernel.request.RequestFailure.Outcome;
+import io.balsa.server.kernel.store.ReplicatedStore;
+import io.balsa.server.port.http.BadRequest;
+import io.balsa.server.port.http.HttpRequest;
+import io.balsa.server.port.http.HttpResponse;
+import io.balsa.server.port.http.Json;
 
 import tools.jackson.databind.JsonNode;
 

@@ -2,9 +2,9 @@ package io.balsa.server.api.openapi;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import io.balsa.server.net.http.HttpHandler;
-import io.balsa.server.net.http.HttpRequest;
-import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.port.http.HttpHandler;
+import io.balsa.server.port.http.HttpRequest;
+import io.balsa.server.port.http.HttpResponse;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

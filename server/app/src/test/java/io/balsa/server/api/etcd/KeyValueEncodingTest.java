@@ -6,7 +6,7 @@ import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.server.api.etcd.EtcdResponses.KeyValueEncoding;
-import io.balsa.server.service.codec.EtcdMessages;
+import io.balsa.server.kernel.codec.EtcdMessages;
 import io.balsa.wire.etcd.Event;
 import io.balsa.wire.etcd.Event.EventType;
 

@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.Message;
 
-import io.balsa.server.net.http.BadRequest;
+import io.balsa.server.port.http.BadRequest;
 import io.balsa.wire.etcd.LeaseGrantRequest;
 import io.balsa.wire.etcd.TxnRequest;
 import io.balsa.wire.etcd.WatchRequest;

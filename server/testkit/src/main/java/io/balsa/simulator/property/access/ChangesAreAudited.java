@@ -3,7 +3,7 @@ package io.balsa.simulator.property.access;
 import com.google.protobuf.ByteString;
 
 import io.balsa.kv.store.model.Bytes;
-import io.balsa.server.service.pipeline.AuditSink;
+import io.balsa.server.kernel.pipeline.AuditSink;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.network.CallObserver;
 import io.balsa.simulator.property.Property;

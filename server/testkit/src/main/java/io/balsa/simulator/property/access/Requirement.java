@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
-import io.balsa.server.service.codec.ByteStrings;
+import io.balsa.server.kernel.codec.ByteStrings;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.wire.etcd.AlarmRequest;
 import io.balsa.wire.etcd.AuthGrpc;

@@ -3,8 +3,8 @@ package io.balsa.simulator.property.backup;
 import com.google.protobuf.ByteString;
 
 import io.balsa.raft.testkit.world.SimulatedDisk;
-import io.balsa.server.service.backup.snapshot.SnapshotFile;
-import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
+import io.balsa.server.kernel.snapshot.SnapshotFile;
+import io.balsa.server.kernel.snapshot.SnapshotFile.Progress;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

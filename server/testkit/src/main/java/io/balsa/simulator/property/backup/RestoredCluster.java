@@ -5,9 +5,9 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.raft.model.MemberId;
-import io.balsa.server.service.backup.restore.RestoredStore;
-import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
-import io.balsa.server.startup.StartException;
+import io.balsa.server.kernel.restore.RestoredStore;
+import io.balsa.server.kernel.snapshot.SnapshotFile.Progress;
+import io.balsa.server.main.startup.StartException;
 import io.balsa.simulator.cluster.Hardware;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;

@@ -7,7 +7,7 @@ import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.raft.testkit.checker.Violation;
-import io.balsa.server.startup.StartException;
+import io.balsa.server.main.startup.StartException;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.property.Property;

@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
-import io.balsa.server.service.codec.ByteStrings;
+import io.balsa.server.kernel.codec.ByteStrings;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.network.CallObserver;

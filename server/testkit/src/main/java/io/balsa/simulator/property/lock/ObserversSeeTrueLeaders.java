@@ -1,7 +1,7 @@
 package io.balsa.simulator.property.lock;
 
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.server.service.codec.ByteStrings;
+import io.balsa.server.kernel.codec.ByteStrings;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.network.CallObserver;
 import io.balsa.simulator.property.Property;

@@ -6,8 +6,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static java.util.stream.Collectors.joining;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.server.service.backup.restore.RestoredStore;
-import io.balsa.server.service.backup.snapshot.SnapshotFile.Progress;
+import io.balsa.server.kernel.restore.RestoredStore;
+import io.balsa.server.kernel.snapshot.SnapshotFile.Progress;
 import io.balsa.simulator.cluster.Hardware;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;

@@ -4,7 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.stream.Collectors.toCollection;
 
 import io.balsa.raft.model.LogTrust;
-import io.balsa.server.config.Settings;
+import io.balsa.server.main.config.Settings;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.property.autopilot.AutomaticChanges;

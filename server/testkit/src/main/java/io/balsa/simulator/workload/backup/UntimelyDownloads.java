@@ -4,7 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.server.service.request.NotAMember;
+import io.balsa.server.kernel.request.NotAMember;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.property.backup.BackupsEqualTheStore;
 import io.balsa.simulator.workload.WorkloadContext;

@@ -2,7 +2,7 @@ package io.balsa.simulator.workload.operator;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.server.config.Settings;
+import io.balsa.server.main.config.Settings;
 import io.balsa.simulator.cluster.CommittedMemberships;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;

@@ -5,7 +5,7 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.server.VirtualMembers;
-import io.balsa.server.service.member.GracefulShutdown.ShutdownSteps;
+import io.balsa.server.kernel.member.GracefulShutdown.ShutdownSteps;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.DeleteRangeRequest;

@@ -1,6 +1,6 @@
 package io.balsa.server.api.admin.health;
 
-import static io.balsa.server.net.http.HttpMethod.GET;
+import static io.balsa.server.port.http.HttpMethod.GET;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
@@ -13,18 +13,18 @@ import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.MembershipStatus;
 import io.balsa.server.api.admin.health.HealthRoutes.HealthChecks.Check;
 import io.balsa.server.api.binding.HttpApi;
-import io.balsa.server.net.http.HttpHandler;
-import io.balsa.server.net.http.HttpRequest;
-import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.net.http.Json;
-import io.balsa.server.net.http.RoleNames;
-import io.balsa.server.service.health.ClusterEvents;
-import io.balsa.server.service.health.ReadinessProbe;
-import io.balsa.server.service.health.ReadinessProbe.CheckResults;
-import io.balsa.server.service.member.Member;
-import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.request.FailureCauses;
-import io.balsa.server.service.request.NotAMember;
+import io.balsa.server.api.binding.RoleNames;
+import io.balsa.server.kernel.health.ClusterEvents;
+import io.balsa.server.kernel.health.ReadinessProbe;
+import io.balsa.server.kernel.health.ReadinessProbe.CheckResults;
+import io.balsa.server.kernel.member.Member;
+import io.balsa.server.kernel.pipeline.Request;
+import io.balsa.server.kernel.request.FailureCauses;
+import io.balsa.server.kernel.request.NotAMember;
+import io.balsa.server.port.http.HttpHandler;
+import io.balsa.server.port.http.HttpRequest;
+import io.balsa.server.port.http.HttpResponse;
+import io.balsa.server.port.http.Json;
 import io.grpc.BindableService;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;

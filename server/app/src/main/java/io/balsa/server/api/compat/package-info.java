@@ -1,5 +1,0 @@
-/// HTTP routes for clients written against other Raft key-value servers, one subpackage for each.
-@NullMarked
-package io.balsa.server.api.compat;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/// The web console: a single page for inspecting and changing the cluster, built only on the public
-/// APIs.
-///
-/// [io.balsa.server.console.ConsoleRoutes] serves it. The page is in this package's resources;
-/// start with `main.js`.
-@NullMarked
-package io.balsa.server.console;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/// The basis of all HTTP routes: requests, responses, JSON, and routing by method and path.
-///
-/// Start with [HttpHandler] and [HttpRoutes]. Routes are added through
-/// `io.balsa.server.api.binding.HttpApi`, which passes their requests to the pipeline.
-@NullMarked
-package io.balsa.server.net.http;
-
-import org.jspecify.annotations.NullMarked;

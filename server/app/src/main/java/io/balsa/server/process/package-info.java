@@ -1,5 +1,0 @@
-/// The real clocks, threads, randomness and files that a member's services run on.
-@NullMarked
-package io.balsa.server.process;
-
-import org.jspecify.annotations.NullMarked;

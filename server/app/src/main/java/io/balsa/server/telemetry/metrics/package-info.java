@@ -1,8 +1,0 @@
-/// The metrics of a member, in Prometheus' text format.
-///
-/// Start with [ServerMetrics]. [MemberMetrics] lists Balsa's names and [EtcdMetrics] those of etcd;
-/// both write to one [Exposition].
-@NullMarked
-package io.balsa.server.telemetry.metrics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/// Traces writes from the client to all members and back, with OpenTelemetry.
-///
-/// Start with [io.balsa.server.telemetry.tracing.Tracing]. docs/operate/tracing.md describes the
-/// spans. None of this is created unless tracing is enabled.
-@NullMarked
-package io.balsa.server.telemetry.tracing;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/// Admission control: shares a member among its clients, so that none can starve another.
-///
-/// Start with [AdmissionController]. [FairQueue] queues each principal's requests separately, and
-/// [AdmissionController.Workers] run what is too expensive for the apply thread and the event
-/// loops.
-@NullMarked
-package io.balsa.server.service.admission;
-
-import org.jspecify.annotations.NullMarked;

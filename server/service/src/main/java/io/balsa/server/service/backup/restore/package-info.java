@@ -1,6 +1,0 @@
-/// Begins a new cluster with earlier data: [RestoredStore]. [Salvage] saves what is readable in the
-/// data of stopped members.
-@NullMarked
-package io.balsa.server.service.backup.restore;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Conversions and checksums that the APIs and the snapshot file format share.
-@NullMarked
-package io.balsa.server.service.codec;
-
-import org.jspecify.annotations.NullMarked;

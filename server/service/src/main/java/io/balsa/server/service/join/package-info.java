@@ -1,5 +1,0 @@
-/// How a cluster admits new members: see [JoinRequests].
-@NullMarked
-package io.balsa.server.service.join;
-
-import org.jspecify.annotations.NullMarked;

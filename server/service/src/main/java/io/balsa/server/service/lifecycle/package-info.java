@@ -1,6 +1,0 @@
-/// A member's life, from an empty directory to its removal. [Supervisor] runs it, and [Rules]
-/// decides each step from an [Intent], the [Holdings] of the data directory, and a [Survey].
-@NullMarked
-package io.balsa.server.service.lifecycle;
-
-import org.jspecify.annotations.NullMarked;

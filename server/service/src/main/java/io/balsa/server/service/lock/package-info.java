@@ -1,8 +1,0 @@
-/// Locks and elections, for all APIs.
-///
-/// Start with [Locks], which describes the queue of a lock. A [LockAttempt] is one client in it.
-/// [ClientElections] are locks whose holder publishes a value.
-@NullMarked
-package io.balsa.server.service.lock;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Starts the services of a member in order, and stops them.
-@NullMarked
-package io.balsa.server.service.member;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// The clocks, threads and randomness that the services are given, so that a simulator can replace
-/// them.
-@NullMarked
-package io.balsa.server.service.runtime;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/// Reads and writes of the replicated key-value store, through Raft.
-///
-/// Start with [ReplicatedStore].
-@NullMarked
-package io.balsa.server.service.store;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// The time of day as a cluster agrees on it: [ClusterClock] reads it, and [TimeMarker] writes it
-/// into the log.
-@NullMarked
-package io.balsa.server.service.time;
-
-import org.jspecify.annotations.NullMarked;
