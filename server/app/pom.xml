@@ -19,6 +19,8 @@
     <!-- tests/integration runs them, so that dependent modules need not wait. -->
     <skipITs>true</skipITs>
     <test.classes>concurrent</test.classes>
+    <!-- "fallthrough" and "serial" warn about the code that protoc generates. -->
+    <lint>all,-fallthrough,-serial,-try,-processing,-missing-explicit-ctor,-path,-requires-automatic,-requires-transitive-automatic</lint>
   </properties>
 
   <dependencies>
@@ -236,6 +238,15 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>io.github.ascopes</groupId>
+        <artifactId>protobuf-maven-plugin</artifactId>
+        <configuration>
+          <!-- The backup's format has no gRPC service. -->
+          <plugins combine.self="override" />
+          <ignoreProjectDependencies>true</ignoreProjectDependencies>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

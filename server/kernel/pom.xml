@@ -16,8 +16,6 @@
   <properties>
     <!-- Applications need this jar, but do not call it. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- "fallthrough" and "serial" warn about the code that protoc generates. -->
-    <lint>all,-fallthrough,-serial,-try,-processing,-missing-explicit-ctor,-path,-requires-automatic,-requires-transitive-automatic</lint>
     <test.classes>concurrent</test.classes>
   </properties>
 
@@ -63,17 +61,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>io.github.ascopes</groupId>
-        <artifactId>protobuf-maven-plugin</artifactId>
-        <configuration>
-          <!-- The backup's format has no gRPC service. -->
-          <plugins combine.self="override" />
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -17,7 +17,7 @@
     <!-- The server has it. In an embedded member, it is part of balsa-embedded. -->
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-service</artifactId>
+      <artifactId>balsa-app</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -274,7 +274,7 @@
           <sourceDirectories>
             <sourceDirectory>${project.basedir}/../../raft/raft/src/main/proto</sourceDirectory>
             <sourceDirectory>${project.basedir}/../../server/api/src/main/proto</sourceDirectory>
-            <sourceDirectory>${project.basedir}/../../server/kernel/src/main/proto</sourceDirectory>
+            <sourceDirectory>${project.basedir}/../../server/app/src/main/proto</sourceDirectory>
           </sourceDirectories>
         </configuration>
       </plugin>

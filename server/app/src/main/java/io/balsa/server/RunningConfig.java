@@ -1,9 +1,9 @@
 package io.balsa.server;
 
 import io.balsa.server.main.config.ServerConfig;
-import io.balsa.server.main.config.Setting;
 import io.balsa.server.main.config.Settings;
 import io.balsa.server.main.config.Values.Effective;
+import io.balsa.server.setting.Setting;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,14 +39,14 @@ public final class RunningConfig {
     /// Takes over the settings that can be reloaded. The others stay pending, in later calls too.
     public synchronized Changes update(ServerConfig config) {
         var wanted = bySetting(config);
-        var hasSameBackups =
-                value(running.get(Settings.BACKUP_URL))
-                        .equals(value(wanted.get(Settings.BACKUP_URL)));
         var changes = new Changes(new ArrayList<>(), new ArrayList<>());
         for (var setting : Settings.all()) {
+            var condition = setting.reloadCondition();
             var isReloadable =
                     setting.isReloadable()
-                            && (hasSameBackups || !setting.key().startsWith("backup."));
+                            && (condition == null
+                                    || value(running.get(condition))
+                                            .equals(value(wanted.get(condition))));
             var from = value(running.get(setting));
             var to = value(wanted.get(setting));
             if (!from.equals(to)) {

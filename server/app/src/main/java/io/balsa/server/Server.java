@@ -2,11 +2,12 @@ package io.balsa.server;
 
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.MemberId;
-import io.balsa.server.features.debug.DebugRequests.Diagnostics;
+import io.balsa.server.features.Feature;
 import io.balsa.server.kernel.membership.Address;
+import io.balsa.server.main.FeatureList;
 import io.balsa.server.main.config.ServerConfig;
 import io.balsa.server.main.startup.OpenPorts;
-import io.balsa.server.main.startup.ProcessMachine;
+import io.balsa.server.main.startup.ProcessPlatform;
 import io.balsa.server.main.startup.StartException;
 import io.grpc.ServerServiceDefinition;
 
@@ -26,13 +27,13 @@ import java.util.stream.Collectors;
 public final class Server implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Server.class);
 
-    private final ProcessMachine machine;
+    private final ProcessPlatform platform;
     private final AtomicBoolean isClosing = new AtomicBoolean();
     private final CompletableFuture<Throwable> failure;
     private final CompletableFuture<Void> termination = new CompletableFuture<>();
 
-    private Server(ProcessMachine machine, CompletableFuture<Throwable> failure) {
-        this.machine = machine;
+    private Server(ProcessPlatform platform, CompletableFuture<Throwable> failure) {
+        this.platform = platform;
         this.failure = failure;
     }
 
@@ -48,23 +49,23 @@ public final class Server implements AutoCloseable {
     ///
     /// @throws StartException if it cannot start; everything it opened has been closed
     public static Server start(ServerConfig config, OpenPorts ports) throws StartException {
-        return start(config, ports, Diagnostics.NONE, new CompletableFuture<>());
+        return start(config, ports, FeatureList.all(), new CompletableFuture<>());
     }
 
     /// Starts a member that owns its process.
     ///
-    /// @param process what `balsa debug` gets in addition to the member's metrics
+    /// @param features as [FeatureList#all] returns them
     /// @param failure is completed like [#failure()], which can happen before this returns
     /// @throws StartException if it cannot start; everything it opened has been closed
     public static Server start(
             ServerConfig config,
             OpenPorts ports,
-            Diagnostics process,
+            List<Feature> features,
             CompletableFuture<Throwable> failure)
             throws StartException {
-        var machine = new ProcessMachine(config, ports, process, failure);
-        machine.supervise();
-        var server = new Server(machine, failure);
+        var platform = new ProcessPlatform(config, ports, features, failure);
+        platform.supervise();
+        var server = new Server(platform, failure);
         server.closeOnFailure();
         return server;
     }
@@ -72,47 +73,47 @@ public final class Server implements AutoCloseable {
     /// Completes when the member can serve a linearizable read for the first time, and the cluster
     /// has its name and URLs. It may complete on a thread that must not be blocked.
     public CompletableFuture<Void> ready() {
-        return machine.ready();
+        return platform.ready();
     }
 
     /// Completes when the member learns that it was removed from its cluster. It keeps running, and
     /// tells its clients to use another member. It may complete on a thread that must not be
     /// blocked.
     public CompletableFuture<Void> removed() {
-        return machine.removed();
+        return platform.removed();
     }
 
     /// Applies the limits, the quota and the retention of `config` that can change while the member
     /// runs, and ignores the rest. The log belongs to the process.
     public void reload(ServerConfig config) {
-        machine.reload(config);
+        platform.reload(config);
     }
 
     /// Starts an election now. A caller that knows that all members of a new cluster are up can use
     /// this to skip the election timeout.
     public void campaign() {
-        machine.opened().member().node().trigger().elect(false);
+        platform.opened().kernel().node().trigger().elect(false);
     }
 
     /// The gRPC services of the client port, for in-process clients. They do not block, and they
     /// stop with the member. After it has joined again, there are new ones.
     public List<ServerServiceDefinition> services() {
-        return machine.opened().services();
+        return platform.opened().services();
     }
 
     /// The client address, with the bound port if an ephemeral one was requested. The port is 0 if
     /// the member does not listen for clients.
     public Address clientAddress() {
-        return machine.opened().clientAddress();
+        return platform.opened().clientAddress();
     }
 
     /// The peer address.
     public Address peerAddress() {
-        return machine.opened().peerAddress();
+        return platform.opened().peerAddress();
     }
 
     public RaftState state() {
-        return machine.opened().member().node().state();
+        return platform.opened().kernel().node().state();
     }
 
     /// A member's view of the leadership.
@@ -137,7 +138,7 @@ public final class Server implements AutoCloseable {
     /// partition in tests.
     public void separateFrom(Set<Integer> members) {
         var ids = members.stream().map(MemberId::of).collect(Collectors.toSet());
-        machine.opened().transport().separateFrom(ids);
+        platform.opened().transport().separateFrom(ids);
     }
 
     /// Completes with the cause as soon as the member can no longer serve. The member then closes
@@ -167,7 +168,7 @@ public final class Server implements AutoCloseable {
 
     private void shutDown(boolean transfersLeadership) {
         if (isClosing.compareAndSet(false, true)) {
-            var _ = machine.close(transfersLeadership).thenRun(this::terminate);
+            var _ = platform.close(transfersLeadership).thenRun(this::terminate);
         }
     }
 

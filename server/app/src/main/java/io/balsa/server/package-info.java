@@ -1,13 +1,13 @@
 /// The Balsa server: one cluster member with its client APIs. Start with [Server].
 ///
-/// The packages form layers, and each imports only from those below it:
+/// Each part imports only those before it:
 ///
-/// 1. `startup` opens the parts of a member in order and wires them together.
-/// 2. `config` reads and validates the configuration.
-/// 3. `api` and `console` translate requests and responses; `telemetry` exports logs, metrics and
-///    traces.
-/// 4. `net` is the client port: connections, TLS, HTTP/1.1 and HTTP/2.
-/// 5. `service` makes every decision about a request, whichever API it arrived through.
+/// 1. `kernel` makes every decision about a request, whichever API it arrived through.
+/// 2. `port` is the client port: connections, TLS, HTTP/1.1, HTTP/2 and gRPC.
+/// 3. `api` translates between the two, and exports the metrics.
+/// 4. `setting` says what a setting is.
+/// 5. `features` has one directory for each thing that a member can do without.
+/// 6. `main` reads the configuration, and wires the parts together.
 @NullMarked
 package io.balsa.server;
 

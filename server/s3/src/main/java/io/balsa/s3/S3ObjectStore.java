@@ -1,8 +1,8 @@
 package io.balsa.s3;
 
 import io.balsa.s3.S3Provider.Location;
-import io.balsa.server.kernel.backup.archive.Archive.DamagedObjectException;
-import io.balsa.server.kernel.backup.archive.ObjectStore;
+import io.balsa.server.features.backup.archive.Archive.DamagedObjectException;
+import io.balsa.server.features.backup.archive.ObjectStore;
 
 import org.jspecify.annotations.Nullable;
 

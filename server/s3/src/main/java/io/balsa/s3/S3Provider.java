@@ -1,6 +1,6 @@
 package io.balsa.s3;
 
-import io.balsa.server.kernel.backup.archive.ObjectStore;
+import io.balsa.server.features.backup.archive.ObjectStore;
 
 import org.jspecify.annotations.Nullable;
 

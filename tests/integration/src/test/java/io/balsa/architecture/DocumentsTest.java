@@ -79,7 +79,7 @@ class DocumentsTest {
     }
 
     private static String named(String name) {
-        return "(?s).*`([a-z0-9]+\\.)?" + name + "`.*";
+        return "(?s).*`([a-z0-9]+\\.)*" + name + "`.*";
     }
 
     @Test

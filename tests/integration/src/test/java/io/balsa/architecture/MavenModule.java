@@ -105,7 +105,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                     module(
                             "server/s3",
                             "io.balsa.s3..",
-                            List.of("server/kernel"),
+                            List.of("server/app"),
                             with("software.amazon.awssdk..", "javax.net.ssl..")),
                     module(
                             "server/app",

@@ -6,11 +6,17 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+
+import io.balsa.server.features.backup.BackupFeature;
+import io.balsa.server.features.backup.BackupKeyFile;
+import io.balsa.server.features.backup.BackupStores;
+import io.balsa.server.features.debug.DebugRequests;
 
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +32,25 @@ import java.util.regex.Pattern;
 /// can be repeated from its seed. No class is exempt.
 class ServiceSeamsTest {
     private static final String SERVICES = "io.balsa.server.kernel..";
+
+    /// What the features decide. Their other classes open the real files, sockets and threads.
+    private static final DescribedPredicate<JavaClass> FEATURES =
+            resideInAnyPackage(
+                            "io.balsa.server.features.autopilot",
+                            "io.balsa.server.features.compat..",
+                            "io.balsa.server.features.backup..")
+                    .or(JavaClass.Predicates.belongToAnyOf(DebugRequests.class))
+                    .and(
+                            DescribedPredicate.not(
+                                    JavaClass.Predicates.belongToAnyOf(
+                                            BackupFeature.class,
+                                            BackupStores.class,
+                                            BackupKeyFile.class)));
+
     private static final String APIS = "io.balsa.server.api..";
+
+    /// They read the JVM, and no decision depends on them.
+    private static final String METRICS = "io.balsa.server.api.metrics";
 
     /// Every use of these types is banned.
     private static final Pattern NONDETERMINISTIC_TYPE =
@@ -52,7 +76,7 @@ class ServiceSeamsTest {
             Pattern.compile(
                     """
                     io\\.(grpc | netty)\\..*
-                    | io\\.balsa\\.raft\\.log\\.disk\\.(FileDisk | DataDirectory)
+                    | io\\.balsa\\..*\\.(FileDisk | DataDirectory)
                     | java\\.(
                         io\\.(File(.*Stream | Reader | Writer)? | RandomAccessFile)
                       | nio\\.(channels\\..* | file\\.(Files | FileSystems? | FileStore))
@@ -79,12 +103,15 @@ class ServiceSeamsTest {
     /// The APIs run in the simulator too.
     @Test
     void servicesAndApisUseOnlyTheRuntimeThatTheyAreGiven() {
-        DETERMINISTIC.check(Classes.BALSA.that(resideInAnyPackage(SERVICES, APIS)));
+        DETERMINISTIC.check(
+                Classes.BALSA.that(
+                        FEATURES.or(resideInAnyPackage(SERVICES, APIS))
+                                .and(DescribedPredicate.not(resideInAnyPackage(METRICS)))));
     }
 
     @Test
     void servicesOpenNoFilesAndNoSockets() {
-        WITHOUT_IO.check(Classes.BALSA.that(resideInAnyPackage(SERVICES)));
+        WITHOUT_IO.check(Classes.BALSA.that(FEATURES.or(resideInAnyPackage(SERVICES))));
     }
 
     @Test

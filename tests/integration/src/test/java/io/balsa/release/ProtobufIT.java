@@ -20,7 +20,7 @@ class ProtobufIT {
     private static final Path BUF = Path.of("target/buf.exe").toAbsolutePath();
 
     private static final String IMAGE = "protobuf.binpb";
-    private static final List<String> MODULES = List.of("raft/raft", "server/api", "server/kernel");
+    private static final List<String> MODULES = List.of("raft/raft", "server/api", "server/app");
     private static final List<String> FOR_CLIENTS_ONLY =
             Stream.of("admin", "debug", "kv", "lease")
                     .map("\"balsa/v1/%s.proto\""::formatted)

@@ -10,8 +10,8 @@ import io.balsa.raft.log.directory.DataDirectory;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.testkit.network.FreePorts;
-import io.balsa.server.features.debug.DebugRequests.Diagnostics;
 import io.balsa.server.kernel.membership.Address;
+import io.balsa.server.main.FeatureList;
 import io.balsa.server.main.config.ConfigReader;
 import io.balsa.server.main.startup.OpenPorts;
 import io.balsa.server.main.startup.StartException;
@@ -102,7 +102,7 @@ class ServerIT {
         var failure = new CompletableFuture<Throwable>();
         var meanwhile = failure.thenApply(_ -> catchThrowable(() -> Server.start(config)));
 
-        assertThatThrownBy(() -> Server.start(config, OpenPorts.ALL, Diagnostics.NONE, failure))
+        assertThatThrownBy(() -> Server.start(config, OpenPorts.ALL, FeatureList.all(), failure))
                 .isSameAs(failure.getNow(null));
         assertThat(meanwhile.join()).hasMessageContaining("is in use");
     }

@@ -16,7 +16,7 @@ import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogWrite;
-import io.balsa.server.main.startup.MemberStarter;
+import io.balsa.server.main.startup.Wiring;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -70,7 +70,7 @@ class CheckedContractsTest {
                         members.cluster().peers().transport(member.id(), process),
                         new SplittableRandom(1),
                         Observer.NONE);
-        return Node.start(new MemberStarter(member.config()).raftSetup(new KvStore(), environment));
+        return Node.start(Wiring.raftSetup(member.config(), new KvStore(), environment));
     }
 
     /// The member is a single-member cluster.

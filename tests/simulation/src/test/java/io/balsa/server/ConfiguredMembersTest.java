@@ -95,7 +95,7 @@ class ConfiguredMembersTest {
     }
 
     private static long count(SimulatedServer server, RaftCounter counter) {
-        return server.running().member().node().counters().of(counter);
+        return server.running().kernel().node().counters().of(counter);
     }
 
     private void read(SimulatedServer server) {

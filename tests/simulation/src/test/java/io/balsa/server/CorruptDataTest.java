@@ -74,7 +74,7 @@ class CorruptDataTest {
         corrupt.disk().limitCapacity(0);
         members.advance(Duration.ofSeconds(5));
 
-        assertThat(corrupt.running().member().upkeep().space().isNearlyFull()).isTrue();
+        assertThat(corrupt.running().kernel().upkeep().space().isNearlyFull()).isTrue();
         assertThat(corrupt.disk().list().stream().anyMatch(name -> name.endsWith(".damaged")))
                 .isEqualTo(isCutOff);
     }
@@ -87,7 +87,7 @@ class CorruptDataTest {
         corrupt.start();
 
         assertThat(corrupt.running().repairs()).isEmpty();
-        members.await(() -> corrupt.running().member().upkeep().progress().repairedFiles() == 1);
+        members.await(() -> corrupt.running().kernel().upkeep().progress().repairedFiles() == 1);
         assertThat(corrupt.disk().filesWithFlippedBits()).isEmpty();
         assertRecovers(corrupt);
     }
@@ -100,7 +100,7 @@ class CorruptDataTest {
                         members.cluster().members().stream()
                                 .filter(SimulatedServer::isUp)
                                 .toList());
-        members.await(leader.running().member().node().trigger().snapshot());
+        members.await(leader.running().kernel().node().trigger().snapshot());
         for (var name : leader.disk().list()) {
             if (name.endsWith(".snapshot") || name.endsWith(".delta")) {
                 leader.disk().flipBit(name, Byte.SIZE * 4_200L);

@@ -9,7 +9,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.server.main.config.ConfigException;
 import io.balsa.server.main.config.ConfigReader;
-import io.balsa.server.main.startup.MemberStarter;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.RangeRequest;
@@ -31,7 +30,7 @@ class ReloadTest {
     private void reload(SimulatedServer server, Map<String, String> settings)
             throws ConfigException {
         var config = ConfigReader.withoutFile(settings);
-        new MemberStarter(server.config()).reload(server.running().member(), config);
+        server.running().member().reload(config);
         members.advance(Duration.ofSeconds(1));
     }
 
@@ -118,7 +117,7 @@ class ReloadTest {
     @Test
     void theVerdictShowsMixedSettingsUntilAllMembersHaveReloaded() throws Exception {
         var servers = members.three();
-        var health = members.leader(servers).running().member().health();
+        var health = members.leader(servers).running().kernel().health();
 
         for (var server : servers) {
             reload(
@@ -146,7 +145,7 @@ class ReloadTest {
     @Test
     void theBackupFollowsANewInterval() throws Exception {
         var server = members.alone(Map.of("backup.url", "backups", "backup.interval_secs", "3600"));
-        var backups = requireNonNull(server.running().member().backups());
+        var backups = requireNonNull(server.running().backups());
         members.advance(Duration.ofMinutes(1));
         assertThat(requireNonNull(backups.status()).age()).isGreaterThan(Duration.ofSeconds(50));
 

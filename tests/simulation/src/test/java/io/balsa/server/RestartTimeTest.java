@@ -91,7 +91,7 @@ class RestartTimeTest {
         follower.crash();
         put(leader, "a".repeat(100_000), 100);
         if (needsSnapshot) {
-            var trigger = leader.running().member().node().trigger();
+            var trigger = leader.running().kernel().node().trigger();
             trigger.purge(members.await(trigger.snapshot()).index());
         }
         members.cluster().peers().slowDown(leader.id(), follower.id(), Duration.ZERO, 700_000);
@@ -114,9 +114,9 @@ class RestartTimeTest {
         members.await(members.cluster()::isHealthy);
         new StoreClient(members, leader).put("a", "a".repeat(1_000_000));
         members.advance(Duration.ofSeconds(1));
-        members.await(follower.running().member().node().trigger().snapshot());
+        members.await(follower.running().kernel().node().trigger().snapshot());
         follower.crash();
-        var trigger = leader.running().member().node().trigger();
+        var trigger = leader.running().kernel().node().trigger();
         put(leader, "b", 1);
         trigger.purge(members.await(trigger.snapshot()).index());
 
@@ -124,7 +124,7 @@ class RestartTimeTest {
         follower.running().process().control().stall("apply", Duration.ofSeconds(3).toNanos());
         members.await(ready);
 
-        var counters = follower.running().member().node().counters();
+        var counters = follower.running().kernel().node().counters();
         assertThat(counters.of(RaftCounter.SNAPSHOTS_RECEIVED_BYTES)).isBetween(1L, 500_000L);
         assertThat(counters.of(RaftCounter.SNAPSHOTS_RESTORED_BYTES)).isPositive();
     }
@@ -166,7 +166,7 @@ class RestartTimeTest {
 
     private static CompletableFuture<?> start(SimulatedServer server) {
         server.start();
-        return server.running().member().readyForConnections();
+        return server.running().kernel().readyForConnections();
     }
 
     private void put(SimulatedServer server, String key, int times) {

@@ -24,7 +24,7 @@ class RollingUpgradeTest {
     void directoriesAdmitTheOldReleaseUntilTheNewVersionIsUsed() {
         members.cluster().setVersionOfNewMachines(NEXT);
         var upgraded = members.three();
-        var store = members.leader(upgraded).running().member().store();
+        var store = members.leader(upgraded).running().kernel().store();
         var absent = members.followers(upgraded).getFirst();
         absent.crash();
         assertThat(upgraded).allMatch(member -> member.directoryVersion() == KvStore.FIRST_VERSION);
@@ -51,7 +51,7 @@ class RollingUpgradeTest {
 
         var reached =
                 ClusterVersion.of(
-                                lagging.running().member().store(),
+                                lagging.running().kernel().store(),
                                 id ->
                                         OptionalInt.of(
                                                 id.value() == old.getId() ? KvStore.VERSION : NEXT))

@@ -56,19 +56,20 @@ class RootPasswordTest {
     void aRestartWithTheSamePasswordChangesNothing() throws IOException {
         var member = members.alone(withPassword("secret"));
         members.await(root(member.address(), "secret").asyncKeys().put("a", "1"));
-        var before = member.running().member().store().auth().revision();
+        var before = member.running().kernel().store().auth().revision();
 
         members.restart(member);
         members.advance(Duration.ofSeconds(10));
 
-        assertThat(member.running().member().store().auth().revision()).isEqualTo(before);
+        assertThat(member.running().kernel().store().auth().revision()).isEqualTo(before);
     }
 
     @Test
     void theFirstLoginWorksOnceTheMemberIsReady() throws IOException {
         var member = members.start(VirtualMembers.settings(1, 1, withPassword("secret")));
 
-        members.runUntil(() -> member.isUp() && member.running().member().readiness().isReady());
+        members.runUntil(
+                () -> member.isUp() && member.running().kernel().probes().readiness().isReady());
 
         var login = AuthenticateRequest.newBuilder().setName("root").setPassword("secret").build();
         var response = AuthGrpc.newBlockingStub(members.channel(member)).authenticate(login);

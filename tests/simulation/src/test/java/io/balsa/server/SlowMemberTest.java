@@ -298,10 +298,10 @@ class SlowMemberTest {
                 suffer(Fault.STARVED_CPU, List.of(first), 1);
             } else {
                 members.advance(ofSeconds(1));
-                if (leader.running().member().health().priorityOf(first.id()) >= 0) {
+                if (leader.running().kernel().health().priorityOf(first.id()) >= 0) {
                     members.await(
                             leader.running()
-                                    .member()
+                                    .kernel()
                                     .node()
                                     .membership()
                                     .transferLeadership(first.id()));
@@ -348,7 +348,7 @@ class SlowMemberTest {
     }
 
     private static boolean isAside(SimulatedServer server) {
-        return server.running().member().store().refusal() != null;
+        return server.running().kernel().store().refusal() != null;
     }
 
     private void assertIsAside(SimulatedServer slow, String cause) {
@@ -369,7 +369,7 @@ class SlowMemberTest {
     }
 
     private static List<String> problems(SimulatedServer server) {
-        return server.running().member().health().verdict().getProblemsList().stream()
+        return server.running().kernel().health().verdict().getProblemsList().stream()
                 .map(problem -> problem.getDescription().toLowerCase(Locale.ROOT))
                 .toList();
     }
@@ -400,7 +400,7 @@ class SlowMemberTest {
         slow.crash();
         slow.host().machine().unhangDisk();
         slow.start();
-        members.runUntil(() -> slow.isUp() && slow.running().member().store().hasCaughtUp());
+        members.runUntil(() -> slow.isUp() && slow.running().kernel().store().hasCaughtUp());
 
         assertThat(slow.running().replica().revision()).isEqualTo(before);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 
 import io.balsa.server.features.tracing.Tracing;
+import io.balsa.server.features.tracing.TracingFeature;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
@@ -160,7 +161,12 @@ class TracingTest {
         var member = members.add(settings);
         if (isTraced) {
             var spans = SimpleSpanProcessor.create(exporter);
-            member.traceWith(Tracing.to(member.id(), member.config().tracing(), spans));
+            member.traceWith(
+                    Tracing.to(
+                            member.id(),
+                            TracingFeature.options(
+                                    member.config(), member.config().cluster().name()),
+                            spans));
         }
         member.start();
         return member;

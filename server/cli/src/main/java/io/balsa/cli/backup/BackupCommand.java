@@ -1,7 +1,7 @@
 package io.balsa.cli.backup;
 
 import io.balsa.base.disk.FileDisk;
-import io.balsa.cli.backup.RestoreCommand.TargetOptions;
+import io.balsa.cli.restore.TargetOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.OutputOption;
@@ -9,13 +9,13 @@ import io.balsa.cli.terminal.Table;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.KeyRange;
-import io.balsa.server.kernel.backup.archive.Archive;
-import io.balsa.server.kernel.backup.archive.BackupReader;
-import io.balsa.server.kernel.backup.archive.BackupReader.RestoreTarget;
-import io.balsa.server.kernel.backup.archive.BackupReader.Span;
-import io.balsa.server.kernel.backup.archive.RestorePoint;
+import io.balsa.server.features.backup.BackupKeyFile;
+import io.balsa.server.features.backup.archive.Archive;
+import io.balsa.server.features.backup.archive.BackupReader;
+import io.balsa.server.features.backup.archive.BackupReader.Span;
+import io.balsa.server.features.backup.archive.RestorePoint;
+import io.balsa.server.kernel.restore.RestoreTarget;
 import io.balsa.server.kernel.snapshot.SnapshotFile.Progress;
-import io.balsa.server.main.process.BackupKeyFile;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.balsa.cli.config;
 
 import io.balsa.server.main.config.Overrides;
-import io.balsa.server.main.config.Setting;
 import io.balsa.server.main.config.Settings;
+import io.balsa.server.setting.Setting;
 
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;

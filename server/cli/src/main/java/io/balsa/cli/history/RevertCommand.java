@@ -1,11 +1,10 @@
 package io.balsa.cli.history;
 
-import io.balsa.cli.backup.BackupSource;
-import io.balsa.cli.backup.BackupSource.KeyFileOption;
 import io.balsa.cli.history.BatchWriter.Write;
 import io.balsa.cli.keys.KeyValueFormatter.PrintableBytes;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.CommandLineClient;
+import io.balsa.cli.restore.KeyFileOption;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.OutputJson;
 import io.balsa.cli.terminal.PointInTime;
@@ -15,6 +14,7 @@ import io.balsa.client.Bytes;
 import io.balsa.client.KeyRange;
 import io.balsa.client.KeyValue;
 import io.balsa.client.admin.AsyncMaintenance;
+import io.balsa.server.features.BackupLocation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -108,7 +108,7 @@ public final class RevertCommand implements Runnable {
         if (backupUrl == null || backupUrl.isEmpty()) {
             throw PastKeys.notInHistory(point).note("To revert from a backup, pass --backup URL.");
         }
-        var backup = new BackupSource(backupUrl, keyFile);
+        var backup = new BackupLocation(backupUrl, keyFile.path());
         long cluster = client.maintenance("reading", AsyncMaintenance::clusterId);
         return PastKeys.inBackup(backup, cluster, bytes, point, options.output().err());
     }

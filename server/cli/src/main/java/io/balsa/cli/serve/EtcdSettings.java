@@ -14,11 +14,11 @@ import io.balsa.cli.terminal.OutputJson;
 import io.balsa.server.kernel.membership.PeerUrls;
 import io.balsa.server.main.config.ListenUrl;
 import io.balsa.server.main.config.Overrides;
-import io.balsa.server.main.config.Setting;
-import io.balsa.server.main.config.SettingType;
 import io.balsa.server.main.config.Settings;
 import io.balsa.server.main.startup.StartException;
 import io.balsa.server.main.startup.etcd.EtcdDataDirectory;
+import io.balsa.server.setting.Setting;
+import io.balsa.server.setting.SettingType;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Translates etcd's flags to the settings of a Balsa member.
@@ -188,7 +189,7 @@ final class EtcdSettings {
     private void cluster(String name, String own) {
         put(Settings.NAME, name.isEmpty() ? "default" : name);
         put(Settings.PEER_ADVERTISE, own);
-        put(Settings.AUTOPILOT, false);
+        Optional.ofNullable(Settings.find("autopilot.enabled")).ifPresent(key -> put(key, false));
         put(Settings.SELF_JOIN, false);
         var list = flags.takeText("initial-cluster", "");
         var isDefault = list.isEmpty() || list.equals("default=" + PEER_URL);
@@ -448,9 +449,19 @@ final class EtcdSettings {
         var address = flags.takeText("distributed-tracing-address", "localhost:4317");
         var perMillion = flags.takeNumber("distributed-tracing-sampling-rate", 0);
 
-        put(Settings.TRACING_ENDPOINT, "http://" + address);
-        put(Settings.TRACING_RATIO, perMillion / 1e6);
-        put(Settings.TRACING_SERVICE, flags.takeText("distributed-tracing-service-name", "etcd"));
+        put(ofTracing("tracing.endpoint"), "http://" + address);
+        put(ofTracing("tracing.sample_ratio"), perMillion / 1e6);
+        put(
+                ofTracing("internal.tracing_service_name"),
+                flags.takeText("distributed-tracing-service-name", "etcd"));
+    }
+
+    private static Setting<?> ofTracing(String key) {
+        var setting = Settings.find(key);
+        if (setting == null) {
+            throw CommandLineFailure.usage("this build of Balsa has no tracing");
+        }
+        return setting;
     }
 
     /// The URLs in one of etcd's flags.

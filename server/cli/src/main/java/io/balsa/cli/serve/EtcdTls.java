@@ -2,8 +2,8 @@ package io.balsa.cli.serve;
 
 import io.balsa.cli.serve.EtcdSettings.EtcdUrls;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.server.main.config.Setting;
 import io.balsa.server.main.config.Settings;
+import io.balsa.server.setting.Setting;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,8 +10,8 @@ import io.balsa.cli.terminal.Terminal;
 import io.balsa.raft.log.directory.DataDirectory;
 import io.balsa.server.RunningConfig;
 import io.balsa.server.Server;
-import io.balsa.server.features.debug.ProcessDiagnostics;
-import io.balsa.server.features.debug.RecentLog;
+import io.balsa.server.features.Feature;
+import io.balsa.server.main.FeatureList;
 import io.balsa.server.main.config.ConfigException;
 import io.balsa.server.main.config.ConfigReader;
 import io.balsa.server.main.config.Overrides;
@@ -32,6 +32,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.nio.file.Path;
 import java.security.Security;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
@@ -76,8 +77,11 @@ record ForegroundMember(
         System.getProperties().putIfAbsent("jdk.tls.server.disableExtensions", "server_name");
         var configured = readAtStartup();
         var running = new RunningConfig(configured);
-        var process = new ProcessDiagnostics(running::text, new RecentLog());
-        configure(configured, process.log(), preparation);
+        var features = FeatureList.all();
+        configure(
+                configured,
+                () -> features.forEach(feature -> feature.onProcessStart(running::text)),
+                preparation);
         var reload = new ConfigReload(this::read, running);
         hangups.forEach(reload);
         var shutdown = ProcessShutdown.onSignal();
@@ -85,7 +89,7 @@ record ForegroundMember(
             shutdown.followStdin();
         }
         try {
-            serve(reload.follow(start(configured, process, shutdown)));
+            serve(reload.follow(start(configured, features, shutdown)));
             return ExitCode.OK;
         } catch (StartException failure) {
             shutdown.onFailed(failure);
@@ -177,11 +181,12 @@ record ForegroundMember(
         }
     }
 
-    private void configure(ServerConfig configuration, RecentLog log, Preparation preparation) {
+    private void configure(
+            ServerConfig configuration, Runnable onLogging, Preparation preparation) {
         try {
             Logging.applyToServer(configuration);
             LibraryLogging.install();
-            log.attach();
+            onLogging.run();
             suggestTraining();
             preparation.run(configuration);
         } catch (StartException failure) {
@@ -190,14 +195,14 @@ record ForegroundMember(
     }
 
     private Server start(
-            ServerConfig configuration, ProcessDiagnostics process, ProcessShutdown shutdown)
+            ServerConfig configuration, List<Feature> features, ProcessShutdown shutdown)
             throws StartException {
         var isUp = new AtomicBoolean();
         if (DataDirectory.exists(configuration.node().dataDirectory())) {
             explain(configuration.node().dataDirectory(), isUp);
         }
         try {
-            var server = Server.start(configuration, OpenPorts.ALL, process, shutdown.failure());
+            var server = Server.start(configuration, OpenPorts.ALL, features, shutdown.failure());
             shutdown.onStarted(server);
             return server;
         } finally {

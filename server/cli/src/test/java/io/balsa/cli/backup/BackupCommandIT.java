@@ -12,11 +12,11 @@ import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import io.balsa.cli.CliRunner;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
-import io.balsa.server.kernel.backup.ContinuousBackup.BackupLocation;
+import io.balsa.server.features.BackupLocation;
+import io.balsa.server.features.backup.BackupStores;
 import io.balsa.server.kernel.time.TimeMarker.RevisionBump;
 import io.balsa.server.main.config.ConfigException;
 import io.balsa.server.main.config.ConfigReader;
-import io.balsa.server.main.process.BackupStores;
 import io.balsa.server.main.startup.StartException;
 import io.balsa.testkit.TestCluster;
 

@@ -13,8 +13,8 @@ import io.balsa.cli.serve.EtcdFlag.Removed;
 import io.balsa.cli.serve.EtcdFlag.Renamed;
 import io.balsa.server.main.config.ConfigException;
 import io.balsa.server.main.config.ConfigReader;
-import io.balsa.server.main.config.Setting;
 import io.balsa.server.main.config.Settings;
+import io.balsa.server.setting.Setting;
 
 import org.junit.jupiter.api.Test;
 

@@ -3,6 +3,7 @@ package io.balsa.cli.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.server.features.tracing.TracingFeature;
 import io.balsa.server.main.config.ConfigException;
 import io.balsa.server.main.config.ConfigReader;
 import io.balsa.server.main.config.ServerConfig;
@@ -101,9 +102,9 @@ class EtcdSettingsTest {
                                 + " --distributed-tracing-sampling-rate=100");
 
         var endpoint = URI.create("http://otel:4317");
-        assertThat(config.get(Settings.TRACING_ENDPOINT)).isEqualTo(endpoint);
-        assertThat(config.get(Settings.TRACING_RATIO)).isEqualTo(0.0001);
-        assertThat(config.get(Settings.TRACING_SERVICE)).isEqualTo("etcd");
+        assertThat(config.get(TracingFeature.ENDPOINT)).isEqualTo(endpoint);
+        assertThat(config.get(TracingFeature.RATIO)).isEqualTo(0.0001);
+        assertThat(config.get(TracingFeature.SERVICE)).isEqualTo("etcd");
     }
 
     @Test

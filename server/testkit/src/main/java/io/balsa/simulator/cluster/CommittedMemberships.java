@@ -16,7 +16,7 @@ public final class CommittedMemberships {
     CommittedMemberships(SimulatedCluster cluster) {
         this.world = cluster.world();
         cluster.onStart(member -> {
-            var _ = member.running().member().node().watch(state -> record(state.committed()));
+            var _ = member.running().kernel().node().watch(state -> record(state.committed()));
         });
     }
 

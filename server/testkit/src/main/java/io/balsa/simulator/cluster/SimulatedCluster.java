@@ -11,10 +11,11 @@ import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.testkit.world.NetworkConditions;
 import io.balsa.raft.testkit.world.SimulatedNetwork;
 import io.balsa.raft.testkit.world.Trace;
+import io.balsa.server.features.backup.BackupFeature;
 import io.balsa.server.kernel.auth.Passwords;
-import io.balsa.server.kernel.member.MemberEnvironment.Tuning;
 import io.balsa.server.kernel.membership.Address;
 import io.balsa.server.kernel.pipeline.AuditSink;
+import io.balsa.server.main.startup.Environment.Tuning;
 import io.balsa.simulator.network.ClientNetwork;
 import io.balsa.simulator.world.Host;
 import io.balsa.simulator.world.World;
@@ -59,6 +60,7 @@ public final class SimulatedCluster {
     private int revokeKeysMax = KvStore.REVOKE_KEYS_MAX;
     private ToIntFunction<MemberId> recentChangesMax = _ -> StoreOptions.DEFAULT.recentChangesMax();
     private Tuning tuning = Tuning.DEFAULT;
+    private int backupObjectBytes = BackupFeature.OBJECT_BYTES;
     private Function<SimulatedServer, AuditSink> auditSinks = _ -> AuditSink.logger();
     private BiPredicate<SimulatedServer, SimulatedServer> isCut = (_, _) -> false;
     private Predicate<SimulatedServer> isInDns = member -> !member.isSwitchedOff();
@@ -256,6 +258,15 @@ public final class SimulatedCluster {
     /// Changes the built-in limits of the members that start from now on.
     public void tune(UnaryOperator<Tuning> change) {
         tuning = change.apply(tuning);
+    }
+
+    /// Sets the size at which a backup object is full, for members that start from now on.
+    public void limitBackupObjects(int bytes) {
+        backupObjectBytes = bytes;
+    }
+
+    int backupObjectBytes() {
+        return backupObjectBytes;
     }
 
     public Tuning tuning() {

@@ -4,10 +4,10 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.raft.testkit.world.Delay;
-import io.balsa.server.kernel.backup.archive.Archive;
-import io.balsa.server.kernel.backup.archive.Archive.DamagedObjectException;
-import io.balsa.server.kernel.backup.archive.Keyring;
-import io.balsa.server.kernel.backup.archive.ObjectStore;
+import io.balsa.server.features.backup.archive.Archive;
+import io.balsa.server.features.backup.archive.Archive.DamagedObjectException;
+import io.balsa.server.features.backup.archive.Keyring;
+import io.balsa.server.features.backup.archive.ObjectStore;
 import io.balsa.simulator.world.SimulatedProcess;
 import io.balsa.simulator.world.World;
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.base.disk.Disk;
+import io.balsa.base.thread.OpenResources;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.ValueUnavailableException;
@@ -19,7 +20,6 @@ import io.balsa.raft.net.PeerTransport.Link;
 import io.balsa.raft.net.PeerTransport.Receiver;
 import io.balsa.raft.net.TransportStatistics;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.fault.FaultTarget;
@@ -29,32 +29,35 @@ import io.balsa.raft.testkit.world.SimulatedDisk;
 import io.balsa.raft.testkit.world.SimulatedMachine;
 import io.balsa.raft.testkit.world.SimulatedRuntime;
 import io.balsa.server.api.metrics.ServerMetrics;
+import io.balsa.server.features.Feature;
+import io.balsa.server.features.RunningFeature;
+import io.balsa.server.features.backup.BackupFeature;
+import io.balsa.server.features.backup.archive.Archive;
+import io.balsa.server.features.backup.archive.Keyring;
+import io.balsa.server.features.debug.DebugFeature;
 import io.balsa.server.features.debug.DebugRequests.Diagnostics;
 import io.balsa.server.features.tracing.Tracing;
-import io.balsa.server.kernel.backup.archive.Archive;
-import io.balsa.server.kernel.backup.archive.Keyring;
+import io.balsa.server.features.tracing.TracingFeature;
 import io.balsa.server.kernel.lifecycle.Intent;
 import io.balsa.server.kernel.lifecycle.RecoveryFiles;
 import io.balsa.server.kernel.lifecycle.Supervisor;
 import io.balsa.server.kernel.lifecycle.Supervisor.PeerNetwork;
 import io.balsa.server.kernel.lifecycle.Supervisor.Storage;
 import io.balsa.server.kernel.member.GracefulShutdown.ShutdownSteps;
-import io.balsa.server.kernel.member.Member;
-import io.balsa.server.kernel.member.MemberEnvironment;
+import io.balsa.server.kernel.member.Kernel;
 import io.balsa.server.kernel.membership.Address;
 import io.balsa.server.kernel.restore.RestoredStore;
 import io.balsa.server.kernel.runtime.Scheduler;
-import io.balsa.server.kernel.store.ReplicatedStore.RequestListener;
-import io.balsa.server.kernel.store.ReplicatedStore.WriteTracer;
+import io.balsa.server.main.FeatureList;
 import io.balsa.server.main.config.ConfigException;
 import io.balsa.server.main.config.ConfigReader;
 import io.balsa.server.main.config.ServerConfig;
-import io.balsa.server.main.startup.ClientApis;
 import io.balsa.server.main.startup.ClientUrls;
 import io.balsa.server.main.startup.ClusterId;
+import io.balsa.server.main.startup.Environment;
 import io.balsa.server.main.startup.IntentReader;
-import io.balsa.server.main.startup.MemberStarter;
-import io.balsa.server.main.startup.StartupSequence.CompositeObserver;
+import io.balsa.server.main.startup.StartException;
+import io.balsa.server.main.startup.Wiring;
 import io.balsa.server.port.grpc.CallErrorInterceptor;
 import io.balsa.simulator.world.Host;
 import io.balsa.simulator.world.SimulatedProcess;
@@ -234,7 +237,7 @@ public final class SimulatedServer implements FaultTarget {
     }
 
     /// The real supervisor on this machine, from the start of its process to the end.
-    private final class Life implements Supervisor.Machine, Scheduler {
+    private final class Life implements Supervisor.Platform, Scheduler {
         final Supervisor supervisor = new Supervisor(this, this);
         final long leadersTerm = leadersTerm();
         final PeerNetwork network =
@@ -304,7 +307,9 @@ public final class SimulatedServer implements FaultTarget {
 
         @Override
         public List<String> backupTimelines() throws IOException {
-            return configured.backups() == null ? List.of() : cluster.objectStore().timelineNames();
+            return BackupFeature.configured(configured) == null
+                    ? List.of()
+                    : cluster.objectStore().timelineNames();
         }
 
         @Override
@@ -323,8 +328,9 @@ public final class SimulatedServer implements FaultTarget {
         }
 
         @Override
-        public Member start(
-                Identity self, SortedMap<MemberId, Address> initialMembers, MemberStores stores) {
+        public Kernel start(
+                Identity self, SortedMap<MemberId, Address> initialMembers, MemberStores stores)
+                throws StartException {
             config = reader.configOf(self, initialMembers);
             var isRepaired =
                     stores.repairs().stream().anyMatch(each -> each.contains("Quarantined"));
@@ -475,7 +481,8 @@ public final class SimulatedServer implements FaultTarget {
         return requireNonNull(life).supervisor.peerUrlsAt(Address.parse(address), listed);
     }
 
-    private Member run(SimulatedProcess process, MemberStores stores, KvStore replica) {
+    private Kernel run(SimulatedProcess process, MemberStores stores, KvStore replica)
+            throws StartException {
         var meters = metrics.get();
         runningVersion = installedVersion;
         var raft =
@@ -485,20 +492,21 @@ public final class SimulatedServer implements FaultTarget {
                         stores.snapshots(),
                         transport(process),
                         random.split(),
-                        observer(meters, replica));
-        var listener = meters == null ? (RequestListener) (_, _) -> {} : meters.storeListener();
-        var member = new MemberStarter(config).start(replica, raft, environment(process, listener));
+                        cluster.ledger().recorder(this, replica));
+        var backup = new BackupFeature(_ -> archive(process), cluster.backupObjectBytes());
+        var wired =
+                Wiring.start(config, features(backup), replica, environment(process, raft, meters));
+        var member = wired.kernel();
         if (meters != null) {
             meters.bind(member, () -> NO_TRAFFIC);
             meters.bindSnapshots(stores.snapshots()::chain);
         }
-        var apis = new ClientApis(config, member, urls(), tracing);
-        var _ = member.publish(urls().attributes());
-        var services = apis.grpc(diagnostics).stream().map(CallErrorInterceptor::around).toList();
-        var started = new Incarnation(process, member, replica, apis, stores.repairs());
+        var _ = member.publication().start(urls().attributes());
+        var services = wired.apis().grpc().stream().map(CallErrorInterceptor::around).toList();
+        var started = new Incarnation(process, wired, backup.running(), stores.repairs());
         incarnation = started;
         cluster.clientNetwork().listen(address(), process, services);
-        member.onListening();
+        member.probes().readiness().startPolling();
         world.whenDone(member.failure(), (cause, _) -> onFailure(started, cause));
         cluster.onStarted(this);
         return member;
@@ -539,28 +547,46 @@ public final class SimulatedServer implements FaultTarget {
         }
     }
 
-    private Observer observer(@Nullable ServerMetrics meters, KvStore replica) {
-        var recorder = cluster.ledger().recorder(this, replica);
-        var measured =
-                meters == null ? recorder : new CompositeObserver(meters.observer(), recorder);
-        return tracing == null ? measured : new CompositeObserver(measured, tracing.entries());
+    /// The features of a real member. Those that would reach out of the simulation are replaced.
+    private List<Feature> features(BackupFeature backup) {
+        var spans = tracing;
+        Feature traces =
+                member ->
+                        spans == null
+                                ? RunningFeature.NOTHING
+                                : TracingFeature.trace(member.kernel(), spans);
+        return FeatureList.all().stream()
+                .map(feature ->
+                        switch (feature) {
+                            case BackupFeature _ -> backup;
+                            case DebugFeature _ -> new DebugFeature(diagnostics);
+                            case TracingFeature _ -> traces;
+                            default -> feature;
+                        })
+                .toList();
     }
 
-    private MemberEnvironment environment(SimulatedProcess process, RequestListener listener) {
+    private Archive archive(SimulatedProcess process) {
+        return new Archive(
+                cluster.objectStore().connect(process, objectStoreRandom), backupKeys, "");
+    }
+
+    private Environment environment(
+            SimulatedProcess process, RaftSetup.Environment raft, @Nullable ServerMetrics meters) {
         var token = cluster.adminToken();
-        return new MemberEnvironment(
+        return new Environment(
                 ClusterId.of(config),
-                ClusterId.nameHash(config),
+                raft,
                 process,
                 this::probeDisk,
-                new Archive(
-                        cluster.objectStore().connect(process, objectStoreRandom), backupKeys, ""),
                 token == null ? null : token::equals,
                 cluster::announcedVersion,
+                urls(),
                 cluster.tuning(),
                 cluster.auditSinkOf(this),
-                listener,
-                tracing == null ? WriteTracer.NOTHING : tracing.writes());
+                meters,
+                CompletableFuture.completedFuture(true),
+                new OpenResources());
     }
 
     private void probeDisk() throws IOException {
@@ -658,7 +684,8 @@ public final class SimulatedServer implements FaultTarget {
         isStopping = true;
         narrate("shuts down");
         var steps = new ScheduledSteps(running);
-        running.process().execute(() -> running.member().shutDown(transfersLeadership, steps));
+        running.process()
+                .execute(() -> running.kernel().shutdown().start(transfersLeadership, steps));
     }
 
     /// Runs a shutdown as tasks of the member's process, which may crash between any two.
@@ -897,7 +924,7 @@ public final class SimulatedServer implements FaultTarget {
     ///
     /// @throws IllegalStateException if it is down
     public RaftState state() {
-        return running().member().node().state();
+        return running().kernel().node().state();
     }
 
     boolean follows(SimulatedServer leader) {

@@ -133,7 +133,7 @@ public final class ClusterFaults {
         running.process()
                 .execute(() -> {
                     var _ =
-                            running.member()
+                            running.kernel()
                                     .node()
                                     .membership()
                                     .transferLeadership(majority.getFirst());
@@ -288,7 +288,7 @@ public final class ClusterFaults {
             running.process()
                     .execute(() -> {
                         var _ =
-                                running.member()
+                                running.kernel()
                                         .node()
                                         .membership()
                                         .allowNextRevert(member.id(), true);

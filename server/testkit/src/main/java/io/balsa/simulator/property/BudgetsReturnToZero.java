@@ -37,7 +37,7 @@ public record BudgetsReturnToZero(SimulatedCluster cluster) implements Property 
     }
 
     private static Map<String, Long> inUse(SimulatedServer member) {
-        var budgets = member.running().member().budgetsInUse();
+        var budgets = member.running().budgetsInUse();
         budgets.values().removeIf(used -> used == 0);
         return budgets;
     }

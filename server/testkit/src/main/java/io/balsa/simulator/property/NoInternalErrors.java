@@ -32,7 +32,7 @@ public record NoInternalErrors(SimulatedCluster cluster) implements Property {
     @Override
     public void check() {
         for (var member : cluster.members()) {
-            if (member.isUp() && !member.running().member().store().divergedFrom().isEmpty()) {
+            if (member.isUp() && !member.running().kernel().store().divergedFrom().isEmpty()) {
                 cluster.world().fail(getClass(), member + " has diverged from other members");
             }
         }

@@ -21,6 +21,7 @@ import io.balsa.scenarios.MemberProcess;
 import io.balsa.scenarios.Polling;
 import io.balsa.server.kernel.pipeline.EndpointRules;
 import io.balsa.server.kernel.pipeline.Endpoints;
+import io.balsa.server.main.FeatureList;
 import io.balsa.wire.etcd.AuthEnableRequest;
 import io.balsa.wire.etcd.AuthGrpc;
 import io.balsa.wire.etcd.AuthRoleAddRequest;
@@ -126,7 +127,10 @@ class EveryLimitIT {
         assertThat(watch.read(60, SECONDS).getCreated()).isTrue();
 
         var selected = Pattern.compile(SELECTED).asPredicate();
-        var endpoints = Stream.concat(Endpoints.names().stream(), Stream.of(PEER_PORT));
+        var endpoints =
+                Stream.concat(
+                        FeatureList.endpoints(FeatureList.all()).names().stream(),
+                        Stream.of(PEER_PORT));
         var count = 0;
         for (var endpoint : endpoints.filter(selected).toList()) {
             if (count++ % 20 == 0) {
@@ -243,7 +247,9 @@ class EveryLimitIT {
     private void attackRpc(Siege siege, MethodDescriptor method, Message plausible)
             throws Exception {
         var extremes = ExtremeRequests.of(plausible);
-        var isPermitted = Endpoints.named(name(method)).access() != EndpointRules.Access.ADMIN;
+        var isPermitted =
+                FeatureList.endpoints(FeatureList.all()).named(name(method)).access()
+                        != EndpointRules.Access.ADMIN;
         var channels = List.of(siege.channel(1), siege.channel(1));
         run(
                 2 * Math.max(isPermitted ? 16 : 2, extremes.size()),

@@ -41,6 +41,11 @@ record PlantedBug(String name, Path file, List<Change> changes) {
         return in("server/kernel/src/main/java/io/balsa/server/kernel", name, type, changes);
     }
 
+    /// @param type relative to the package `io.balsa.server.features`
+    static PlantedBug inFeature(String name, String type, Change... changes) {
+        return in("server/app/src/main/java/io/balsa/server/features", name, type, changes);
+    }
+
     /// @param type relative to the package `io.balsa.kv.store`, such as `mvcc/ReadView`
     static PlantedBug inStore(String name, String type, Change... changes) {
         return in("server/store/src/main/java/io/balsa/kv/store", name, type, changes);

@@ -3,6 +3,7 @@ package io.balsa.verification.mutation;
 import static io.balsa.verification.mutation.BugSearch.in;
 import static io.balsa.verification.mutation.BugSearch.with;
 import static io.balsa.verification.mutation.PlantedBug.inCore;
+import static io.balsa.verification.mutation.PlantedBug.inFeature;
 import static io.balsa.verification.mutation.PlantedBug.inFile;
 import static io.balsa.verification.mutation.PlantedBug.inHost;
 import static io.balsa.verification.mutation.PlantedBug.inKernel;
@@ -311,7 +312,7 @@ final class PlantedBugs {
                 new Case(
                         in(Simulator.BACKUP),
                         RestorePointsEqualTheStore.class,
-                        inKernel(
+                        inFeature(
                                 "the failure of an upload is ignored",
                                 "backup/ChangeUploader",
                                 new Change(

@@ -15,7 +15,7 @@ import io.balsa.server.api.binding.ServerStream;
 import io.balsa.server.kernel.auth.Login;
 import io.balsa.server.kernel.health.HealthMonitor;
 import io.balsa.server.kernel.health.ReadinessProbe;
-import io.balsa.server.kernel.member.Member;
+import io.balsa.server.kernel.member.Kernel;
 import io.balsa.server.kernel.membership.ClusterAdmin;
 import io.balsa.server.kernel.membership.ClusterAdmin.ClusterChange;
 import io.balsa.server.kernel.membership.ClusterAdmin.ClusterChange.Conditional;
@@ -74,11 +74,11 @@ public final class AdminService implements AutoCloseable {
             Collections.synchronizedMap(new LinkedHashMap<>());
 
     /// @param peerAddress the member's peer address
-    public AdminService(Member member, MemberAddressLookup addresses, String peerAddress) {
+    public AdminService(Kernel member, MemberAddressLookup addresses, String peerAddress) {
         this.admin = member.membership().admin();
         this.changes = member.membership();
         this.requests = member.requests();
-        this.readiness = member.readiness();
+        this.readiness = member.probes().readiness();
         this.health = member.health();
         this.login = member.login();
         this.peerAddress = peerAddress;

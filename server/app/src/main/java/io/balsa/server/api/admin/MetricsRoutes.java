@@ -11,20 +11,25 @@ import io.balsa.server.port.http.HttpRequest;
 import io.balsa.server.port.http.HttpResponse;
 import io.balsa.server.port.http.Json;
 
+import org.jspecify.annotations.Nullable;
+
 import tools.jackson.databind.node.ArrayNode;
 
 /// The routes below `/metrics`.
 ///
-/// @param json handles requests for JSON
-public record MetricsRoutes(ServerMetrics metrics, HttpHandler json) {
+/// @param json handles requests for JSON; null if nothing does
+public record MetricsRoutes(ServerMetrics metrics, @Nullable HttpHandler json) {
     private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
 
     /// `GET /metrics`: metrics in the Prometheus format, or with `Accept: application/json` the
     /// member's state as JSON.
     public Request<HttpResponse> scrape(HttpRequest request) {
         var wanted = request.header("accept").orElse("");
-        if (wanted.contains("application/json") && !wanted.contains("text/plain")) {
-            return Request.of(_ -> json.handle(request).toCompletableFuture());
+        var asJson = json;
+        if (asJson != null
+                && wanted.contains("application/json")
+                && !wanted.contains("text/plain")) {
+            return Request.of(_ -> asJson.handle(request).toCompletableFuture());
         }
         return Request.of(_ -> metrics.refresh())
                 .mapLarge(_ -> HttpResponse.of(200, TEXT, UTF_8.encode(metrics.scrape())));

@@ -87,9 +87,9 @@ public final class GrpcService implements BindableService {
     /// Checks a third-party service, whose calls bypass the [Pipeline].
     ///
     /// @throws IllegalStateException unless all of its methods are declared public
-    public static BindableService requirePublic(BindableService service) {
+    public static BindableService requirePublic(Endpoints endpoints, BindableService service) {
         for (var method : service.bindService().getMethods()) {
-            var endpoint = Endpoints.named(method.getMethodDescriptor().getFullMethodName());
+            var endpoint = endpoints.named(method.getMethodDescriptor().getFullMethodName());
             if (endpoint.access() != EndpointRules.Access.PUBLIC) {
                 throw new IllegalStateException(endpoint.name() + " would bypass the pipeline");
             }
@@ -230,7 +230,7 @@ public final class GrpcService implements BindableService {
     }
 
     private <Q, A> GrpcService add(MethodDescriptor<Q, A> method, CallHandlers<Q, A> handlers) {
-        var endpoint = Endpoints.named(method.getFullMethodName());
+        var endpoint = pipeline.endpoints().named(method.getFullMethodName());
         var isLong =
                 method.getType() != MethodDescriptor.MethodType.UNARY
                         || endpoint.work() == WorkClass.WAITING;

@@ -64,7 +64,7 @@ public record HttpApi(HttpRoutes routes, Pipeline pipeline, ErrorFormat errors) 
     ///
     /// @throws IllegalStateException if it is not in [Endpoints]
     public HttpApi on(HttpMethod method, String pattern, Route route) {
-        var endpoint = Endpoints.named(method + " " + pattern);
+        var endpoint = pipeline.endpoints().named(method + " " + pattern);
         routes.on(method, pattern, http -> serve(endpoint, route, http));
         return this;
     }

@@ -55,13 +55,13 @@ public final class EtcdCluster {
     /// @param usualPeerUrl the URL of a peer address for which no other has been given
     /// @param isStrict whether the leader rejects an addition or a removal that would have to wait
     public EtcdCluster(
-            io.balsa.server.kernel.member.Member self,
+            io.balsa.server.kernel.member.Kernel self,
             ResponseHeaders headers,
             UnaryOperator<String> usualPeerUrl,
             boolean isStrict) {
         this.store = self.store();
         this.changes = self.membership();
-        this.directory = self::attributesOf;
+        this.directory = self.publication()::attributesOf;
         this.headers = headers;
         this.usualPeerUrl = usualPeerUrl;
         this.isStrict = isStrict;

@@ -17,7 +17,7 @@ import io.balsa.server.api.etcd.EtcdMaintenance;
 import io.balsa.server.api.metrics.Exposition.Distribution;
 import io.balsa.server.api.metrics.Exposition.Labels;
 import io.balsa.server.kernel.health.ReadinessProbe.CheckResults;
-import io.balsa.server.kernel.member.Member;
+import io.balsa.server.kernel.member.Kernel;
 import io.balsa.server.kernel.store.ReplicatedStore;
 import io.balsa.server.kernel.store.ReplicatedStore.StoreUsage;
 import io.balsa.server.kernel.watch.WatchHub.WatchStatistics;
@@ -31,7 +31,7 @@ import java.util.function.ToLongFunction;
 /// The state of a member under etcd's names. It follows the member's role, because etcd counts some
 /// things only on the leader. Thread-safe.
 final class EtcdMetrics implements AutoCloseable {
-    private final Member member;
+    private final Kernel member;
     private final Node<?> node;
     private final ReplicatedStore store;
     private final Subscription subscription;
@@ -63,7 +63,7 @@ final class EtcdMetrics implements AutoCloseable {
         }
     }
 
-    EtcdMetrics(Member member) {
+    EtcdMetrics(Kernel member) {
         this.member = member;
         this.node = member.node();
         this.store = member.store();
@@ -117,7 +117,7 @@ final class EtcdMetrics implements AutoCloseable {
                 .set(requests.responses("/health", 200));
         out.counter("etcd_server_health_failures", "Requests for /health that got 503.")
                 .set(requests.responses("/health", 503));
-        var results = member.checkResults().all();
+        var results = member.probes().results().all();
         var latest = out.gauge("etcd_server_healthcheck", "1 if the check passed when last run.");
         for (var result : results) {
             latest.set(labels(result), result.isPassing() ? 1 : 0);

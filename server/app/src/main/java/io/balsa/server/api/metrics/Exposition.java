@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 ///
 /// The Prometheus client cannot write those of etcd or of the seed systems: it requires that
 /// counters, and only counters, have names that end in `_total`.
-record Exposition(StringBuilder text, Labels common) {
+public record Exposition(StringBuilder text, Labels common) {
     /// From 1 ms to 8 s: the buckets of most of etcd's latencies.
     static final List<BigDecimal> USUAL_BUCKETS = doubling("0.001", 14);
 
@@ -27,7 +27,7 @@ record Exposition(StringBuilder text, Labels common) {
     /// The labels of a series, in the order of their names.
     ///
     /// @param items such as `state="Leader"`
-    record Labels(List<String> items) {
+    public record Labels(List<String> items) {
         static final Labels NONE = new Labels(List.of());
 
         static Labels of(String name, Object value) {
@@ -97,7 +97,7 @@ record Exposition(StringBuilder text, Labels common) {
 
     /// The series of one name. Add them all before the next family. Like etcd, it writes nothing
     /// for a family without series.
-    final class Family {
+    public final class Family {
         private final String name;
         private String header;
 
@@ -110,7 +110,7 @@ record Exposition(StringBuilder text, Labels common) {
             set(value ? 1 : 0);
         }
 
-        void set(Number value) {
+        public void set(Number value) {
             set(Labels.NONE, value);
         }
 
@@ -174,7 +174,7 @@ record Exposition(StringBuilder text, Labels common) {
         return new Exposition(text, common.and(label, value));
     }
 
-    Family gauge(String name, String help) {
+    public Family gauge(String name, String help) {
         return new Family(name, "gauge", help);
     }
 

@@ -10,7 +10,7 @@ import io.balsa.raft.node.metrics.RaftGauge;
 import io.balsa.server.api.binding.RoleNames;
 import io.balsa.server.api.metrics.Exposition.Distribution;
 import io.balsa.server.api.metrics.Exposition.Labels;
-import io.balsa.server.kernel.member.Member;
+import io.balsa.server.kernel.member.Kernel;
 import io.balsa.server.kernel.runtime.memory.HeapPart;
 import io.balsa.server.kernel.runtime.memory.Ledger.Account;
 import io.balsa.server.kernel.store.ReplicatedStore.StoreUsage;
@@ -23,11 +23,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /// The state of a member under Balsa's own names. To add a metric, add a line here.
-record MemberMetrics(Member member, StoreUsage usage, SnapshotChain snapshot) {
+record MemberMetrics(Kernel member, StoreUsage usage, SnapshotChain snapshot) {
     private static final List<String> ROLES =
             List.of("Leader", "Follower", "PreCandidate", "Candidate", "Learner", "Removed");
 
@@ -175,7 +174,7 @@ record MemberMetrics(Member member, StoreUsage usage, SnapshotChain snapshot) {
     }
 
     private void writeMemory(Exposition out) {
-        var ledger = member.environment().runtime().memory();
+        var ledger = member.runtime().memory();
         var limits = out.gauge("balsa_memory_limit_bytes", "Size of a part of the heap.");
         for (var part : HeapPart.values()) {
             limits.set(Labels.of("part", part), part.bytes(Runtime.getRuntime().maxMemory()));
@@ -198,10 +197,8 @@ record MemberMetrics(Member member, StoreUsage usage, SnapshotChain snapshot) {
                         shortages.set(Labels.of("account", account), ledger.shortages(account)));
     }
 
-    static long clientBytes(Member member) {
-        return Stream.of(Account.values())
-                .mapToLong(member.environment().runtime().memory()::used)
-                .sum();
+    static long clientBytes(Kernel member) {
+        return Stream.of(Account.values()).mapToLong(member.runtime().memory()::used).sum();
     }
 
     private void writeWatches(Exposition out) {
@@ -246,21 +243,5 @@ record MemberMetrics(Member member, StoreUsage usage, SnapshotChain snapshot) {
                 .set(verdict.getFailuresTolerated());
         out.gauge("balsa_health_from_leader", "1 if the leader has computed the verdict.")
                 .set(verdict.getLeader() == verdict.getComputedBy());
-        if (member.backups() != null) {
-            LongFunction<Number> ifKnown =
-                    value -> verdict.hasBackupRevision() ? (double) value : Double.NaN;
-            out.gauge("backup_age_seconds", "How far the backup is behind.")
-                    .set(ifKnown.apply(verdict.getBackupAgeSeconds()));
-            out.gauge(
-                            "backup_oldest_timestamp_seconds",
-                            "Unix time of the oldest state that can be restored.")
-                    .set(ifKnown.apply(verdict.getBackupOldestUnixSeconds()));
-            out.gauge("backup_revision", "The latest revision that was verified to be restorable.")
-                    .set(ifKnown.apply(verdict.getBackupRevision()));
-            out.gauge(
-                            "backup_checked_timestamp_seconds",
-                            "Unix time since which all that it needs has been read back.")
-                    .set(ifKnown.apply(verdict.getBackupCheckedUnixSeconds()));
-        }
     }
 }

@@ -9,7 +9,7 @@ import io.balsa.raft.net.TransportStatistics;
 import io.balsa.raft.node.metrics.EntryStage;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.server.api.metrics.Exposition.Labels;
-import io.balsa.server.kernel.member.Member;
+import io.balsa.server.kernel.member.Kernel;
 import io.balsa.server.kernel.runtime.memory.HeapPart;
 import io.balsa.server.kernel.store.ReplicatedStore.RequestListener;
 import io.balsa.server.kernel.store.ReplicatedStore.RequestListener.Access;
@@ -21,12 +21,15 @@ import io.balsa.tls.Credentials;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// All metrics of one member. Created first, then connected to the parts as they start. Closed with
@@ -44,12 +47,13 @@ public final class ServerMetrics implements AutoCloseable {
     private final CallCounts calls = new CallCounts();
     private final RecentMetrics recent = new RecentMetrics();
     private final Map<String, Credentials> certificates = new ConcurrentHashMap<>();
+    private final List<Consumer<Exposition>> writers = new CopyOnWriteArrayList<>();
     private volatile Supplier<SnapshotChain> chain = () -> SnapshotChain.NONE;
     private volatile StoreUsage usage = StoreUsage.EMPTY;
     private volatile @Nullable Running running;
 
     private record Running(
-            Member member,
+            Kernel member,
             Supplier<TransportStatistics> peers,
             EtcdMetrics etcd,
             ApplyMetrics apply) {}
@@ -95,8 +99,8 @@ public final class ServerMetrics implements AutoCloseable {
     /// Starts to measure a running member.
     ///
     /// @param peers its peer traffic statistics
-    public void bind(Member member, Supplier<TransportStatistics> peers) {
-        var runtime = member.environment().runtime();
+    public void bind(Kernel member, Supplier<TransportStatistics> peers) {
+        var runtime = member.runtime();
         var apply = new ApplyMetrics(runtime, isExtensive);
         member.store().listenToCommands(apply);
         member.node().switches().stages(true);
@@ -105,7 +109,7 @@ public final class ServerMetrics implements AutoCloseable {
         recent.start(member.health()::exchangeSamples, runtime);
     }
 
-    private void bindRecent(Member member) {
+    private void bindRecent(Kernel member) {
         var node = member.node();
         var jvm = Runtime.getRuntime();
         recent.value(
@@ -133,6 +137,11 @@ public final class ServerMetrics implements AutoCloseable {
         recent.value("term", () -> node.state().term());
         recent.value("watches", () -> member.watches().statistics().watches());
         recent.value("heap_bytes", () -> jvm.totalMemory() - jvm.freeMemory());
+    }
+
+    /// Calls `writer` during each scrape.
+    public void add(Consumer<Exposition> writer) {
+        writers.add(writer);
     }
 
     /// Starts to measure the latest snapshot.
@@ -211,6 +220,7 @@ public final class ServerMetrics implements AutoCloseable {
         var now = running;
         if (now != null) {
             new MemberMetrics(now.member, usage, snapshot()).write(own);
+            writers.forEach(writer -> writer.accept(own));
             now.etcd.write(out, usage, now.peers.get(), requests);
             now.apply.write(out);
             snapshots.write(out, now.member.node().state());

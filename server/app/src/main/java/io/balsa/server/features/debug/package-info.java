@@ -1,6 +1,6 @@
-/// The files that a member contributes to `balsa debug`. None may hold a secret or a stored value.
+/// What a member sends to `balsa debug`. No file may hold a secret or a stored value.
 ///
-/// Start with [ProcessDiagnostics].
+/// Start with [DebugFeature]. [DebugRequests] decides who gets the files, and bounds their cost.
 @NullMarked
 package io.balsa.server.features.debug;
 

@@ -1,6 +1,5 @@
 package io.balsa.server.main.config;
 
-import static io.balsa.server.main.config.Settings.AUTOPILOT;
 import static io.balsa.server.main.config.Settings.BOOTSTRAP;
 import static io.balsa.server.main.config.Settings.CLIENT_LISTEN;
 import static io.balsa.server.main.config.Settings.CLIENT_PORT;
@@ -22,12 +21,12 @@ import static io.balsa.server.main.config.Settings.NODE_ID;
 import static io.balsa.server.main.config.Settings.PEERS;
 import static io.balsa.server.main.config.Settings.PEER_ADVERTISE;
 import static io.balsa.server.main.config.Settings.PEER_LISTEN;
-import static io.balsa.server.main.config.Settings.REMOVE_DEAD_AFTER;
 import static io.balsa.server.main.config.Settings.RESTORE_FROM;
 
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.kernel.membership.Address;
 import io.balsa.server.kernel.membership.PeerUrls;
+import io.balsa.server.main.FeatureList;
 import io.balsa.server.main.config.ServerConfig.Cluster;
 import io.balsa.server.main.config.ServerConfig.Discovery;
 import io.balsa.server.main.config.ServerConfig.Node;
@@ -85,7 +84,7 @@ public final class ConfigReader {
         var cluster = cluster(node);
         var security = new SecurityReader(values).read(node.dataDirectory());
         var listeners = Listener.all(values, security);
-        values.derive(AUTOPILOT, cluster.discovery() != null);
+
         var config = new ServerConfig(values, node, cluster, listeners, security);
         if (node.listen().port() != 0 && node.listen().equals(config.clientListen())) {
             values.reject(
@@ -93,10 +92,7 @@ public final class ConfigReader {
                     "http.listen_addr must differ from node.listen_addr: clients and peers"
                             + " use separate ports");
         }
-        if (values.get(REMOVE_DEAD_AFTER).isPositive() && !values.get(AUTOPILOT)) {
-            values.reject(
-                    REMOVE_DEAD_AFTER, REMOVE_DEAD_AFTER + " requires autopilot.enabled = true");
-        }
+        FeatureList.all().forEach(feature -> feature.complete(values, cluster.discovery() != null));
         if (config.restore() != null && values.get(JOIN_ADDRESSES).isEmpty()) {
             values.reject(
                     RESTORE_FROM,

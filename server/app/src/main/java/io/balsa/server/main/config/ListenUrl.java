@@ -1,6 +1,7 @@
 package io.balsa.server.main.config;
 
 import io.balsa.server.kernel.membership.Address;
+import io.balsa.server.setting.SettingType;
 
 import java.util.List;
 import java.util.Locale;

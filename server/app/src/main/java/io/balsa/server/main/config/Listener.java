@@ -1,5 +1,7 @@
 package io.balsa.server.main.config;
 
+import io.balsa.server.setting.Setting;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

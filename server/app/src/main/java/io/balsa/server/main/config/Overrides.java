@@ -2,6 +2,7 @@ package io.balsa.server.main.config;
 
 import io.balsa.server.main.config.Values.Given;
 import io.balsa.server.main.config.Values.Source;
+import io.balsa.server.setting.Setting;
 
 import org.jspecify.annotations.Nullable;
 

@@ -48,6 +48,7 @@ import io.balsa.server.main.config.ServerConfig.Security;
 import io.balsa.server.main.process.ReloadingAdminToken.TokenFile;
 import io.balsa.server.main.process.TlsDirectory;
 import io.balsa.server.main.process.TlsDirectory.Port;
+import io.balsa.server.setting.Setting;
 import io.balsa.tls.Pem;
 import io.balsa.tls.TlsException;
 import io.balsa.tls.TlsFiles;

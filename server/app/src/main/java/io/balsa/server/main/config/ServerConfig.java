@@ -18,21 +18,22 @@ import io.balsa.raft.node.options.SnapshotOptions;
 import io.balsa.raft.node.options.SnapshotOptions.MergePolicy;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
-import io.balsa.server.features.tracing.Tracing;
+import io.balsa.server.features.BackupLocation;
 import io.balsa.server.kernel.auth.RootPassword;
 import io.balsa.server.kernel.auth.UserTokens.TokenSettings;
-import io.balsa.server.kernel.autopilot.Autopilot.AutopilotSettings;
-import io.balsa.server.kernel.backup.ContinuousBackup.BackupLocation;
-import io.balsa.server.kernel.backup.ContinuousBackup.BackupSettings;
-import io.balsa.server.kernel.backup.archive.BackupReader.RestoreTarget;
-import io.balsa.server.kernel.member.MemberSettings;
 import io.balsa.server.kernel.membership.Address;
+import io.balsa.server.kernel.membership.Automation;
+import io.balsa.server.kernel.restore.RestoreTarget;
 import io.balsa.server.kernel.runtime.memory.HeapPart;
 import io.balsa.server.kernel.space.CompactionPolicy.Retention;
 import io.balsa.server.kernel.store.LargestEntry;
 import io.balsa.server.kernel.watch.WatchHub.WatchLimits;
+import io.balsa.server.main.FeatureList;
 import io.balsa.server.main.process.ReloadingAdminToken.TokenFile;
 import io.balsa.server.port.limit.ClientPortLimits;
+import io.balsa.server.setting.Setting;
+import io.balsa.server.setting.SettingType;
+import io.balsa.server.setting.SettingValues;
 import io.balsa.tls.TlsFiles;
 
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,8 @@ import java.util.stream.Stream;
 ///
 /// @param listeners all sockets to listen on; at least one for peers, and one for clients
 public record ServerConfig(
-        Values values, Node node, Cluster cluster, List<Listener> listeners, Security security) {
+        Values values, Node node, Cluster cluster, List<Listener> listeners, Security security)
+        implements SettingValues {
     /// The cached entries, and those in flight to each of two followers, take half of
     /// [HeapPart#REPLICATION]. The other half is for commands that other members forward. A
     /// follower needs neither, and buffers its log and its revisions there while its disk is slow.
@@ -58,12 +60,7 @@ public record ServerConfig(
     /// Bounds how long a shutdown can take.
     private static final Duration TRANSFER_MAX = Duration.ofSeconds(20);
 
-    /// The value of a setting that has a default.
-    public <T> T get(Setting<T> setting) {
-        return values.get(setting);
-    }
-
-    /// Null if it is not set, and has no default.
+    @Override
     public <T> @Nullable T find(Setting<T> setting) {
         return values.find(setting);
     }
@@ -76,13 +73,6 @@ public record ServerConfig(
     /// The value and the source of each setting.
     public List<Values.Effective> effective() {
         return values.effective();
-    }
-
-    public Tracing.Options tracing() {
-        var service = find(Settings.TRACING_SERVICE);
-        return new Tracing.Options(
-                service == null ? get(Settings.CLUSTER_NAME) : service,
-                get(Settings.TRACING_RATIO));
     }
 
     /// A copy for a member whose id and cluster have been determined.
@@ -193,8 +183,7 @@ public record ServerConfig(
                                 : ProtocolOptions.NO_LEASE)
                 .withRetention(
                         get(Settings.LOG_RETENTION_ENTRIES), get(Settings.LOG_RETENTION_BYTES))
-                .withPromotionDelayNanos(
-                        get(Settings.AUTOPILOT) ? nanos(Settings.STABILIZATION) : 0);
+                .withPromotionDelayNanos(automation().promotionDelayNanos());
     }
 
     public NodeLimits nodeLimits() {
@@ -300,7 +289,6 @@ public record ServerConfig(
                         get(Settings.STORE_BYTES_MAX),
                         indexBytes > 0 ? indexBytes : heapBytes(HeapPart.STATE)),
                 nanos(Settings.SCRUB_INTERVAL),
-                backups(),
                 new MemberSettings.Access(
                         security.tokens,
                         security.rootPassword,
@@ -312,25 +300,12 @@ public record ServerConfig(
                         get(Settings.SELF_JOIN),
                         cluster.isJoining,
                         TransportTiming.DEFAULT.backoffMaxNanos()),
-                autopilot(),
                 get(Settings.TRANSFER_ON_SHUTDOWN) ? transferNanos : 0);
     }
 
-    public AutopilotSettings autopilot() {
-        return new AutopilotSettings(
-                get(Settings.AUTOPILOT),
-                nanos(Settings.STABILIZATION),
-                nanos(Settings.REMOVE_DEAD_AFTER),
-                get(Settings.VOTERS_MIN));
-    }
-
-    /// The continuous backup; null for none.
-    public @Nullable BackupSettings backups() {
-        var location = new BackupLocation(get(Settings.BACKUP_URL), find(Settings.BACKUP_KEY_FILE));
-        return location.url().isEmpty()
-                ? null
-                : new BackupSettings(
-                        location, get(Settings.BACKUP_INTERVAL), get(Settings.BACKUP_RETENTION));
+    /// What the features do to the membership without an operator.
+    public Automation automation() {
+        return FeatureList.automation(this);
     }
 
     /// What an empty member restores; null for nothing.

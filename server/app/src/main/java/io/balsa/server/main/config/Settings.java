@@ -1,24 +1,22 @@
 package io.balsa.server.main.config;
 
-import static io.balsa.server.main.config.SettingType.COUNT;
-import static io.balsa.server.main.config.SettingType.FLAG;
-import static io.balsa.server.main.config.SettingType.FRACTION;
-import static io.balsa.server.main.config.SettingType.MILLIS;
-import static io.balsa.server.main.config.SettingType.PATH;
-import static io.balsa.server.main.config.SettingType.SECONDS;
-import static io.balsa.server.main.config.SettingType.SECONDS_OR_NEVER;
-import static io.balsa.server.main.config.SettingType.SIZE;
-import static io.balsa.server.main.config.SettingType.SIZE_OR_NEVER;
-import static io.balsa.server.main.config.SettingType.TEXT;
-import static io.balsa.server.main.config.SettingType.WORD;
-import static io.balsa.server.main.config.SettingType.WORDS;
-import static io.balsa.server.main.config.SettingType.choice;
-import static io.balsa.server.main.config.SettingType.integer;
-import static io.balsa.server.main.config.SettingType.listOf;
-import static io.balsa.server.main.config.SettingType.millis;
-import static io.balsa.server.main.config.SettingType.number;
-import static io.balsa.server.main.config.SettingType.oneOf;
-import static io.balsa.server.main.config.SettingType.seconds;
+import static io.balsa.server.setting.SettingType.COUNT;
+import static io.balsa.server.setting.SettingType.FLAG;
+import static io.balsa.server.setting.SettingType.FRACTION;
+import static io.balsa.server.setting.SettingType.MILLIS;
+import static io.balsa.server.setting.SettingType.PATH;
+import static io.balsa.server.setting.SettingType.SECONDS;
+import static io.balsa.server.setting.SettingType.SECONDS_OR_NEVER;
+import static io.balsa.server.setting.SettingType.SIZE;
+import static io.balsa.server.setting.SettingType.SIZE_OR_NEVER;
+import static io.balsa.server.setting.SettingType.TEXT;
+import static io.balsa.server.setting.SettingType.WORDS;
+import static io.balsa.server.setting.SettingType.choice;
+import static io.balsa.server.setting.SettingType.integer;
+import static io.balsa.server.setting.SettingType.listOf;
+import static io.balsa.server.setting.SettingType.millis;
+import static io.balsa.server.setting.SettingType.number;
+import static io.balsa.server.setting.SettingType.oneOf;
 
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.KvLimits;
@@ -31,23 +29,25 @@ import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.options.SnapshotOptions.MergePolicy;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
-import io.balsa.server.features.console.ConsoleRoutes.ConsoleMode;
+import io.balsa.server.features.BackupLocation;
 import io.balsa.server.kernel.auth.JwtKeys;
 import io.balsa.server.kernel.auth.Passwords;
 import io.balsa.server.kernel.auth.UserTokens.TokenSettings;
-import io.balsa.server.kernel.backup.archive.BackupReader.RestoreTarget;
 import io.balsa.server.kernel.membership.Address;
+import io.balsa.server.kernel.restore.RestoreTarget;
+import io.balsa.server.main.FeatureList;
 import io.balsa.server.main.config.ServerConfig.Audit;
 import io.balsa.server.main.config.ServerConfig.Format;
 import io.balsa.server.main.config.ServerConfig.Level;
 import io.balsa.server.main.config.ServerConfig.LogKind;
 import io.balsa.server.main.config.ServerConfig.Peer;
 import io.balsa.server.main.config.ServerConfig.PeerProtocol;
+import io.balsa.server.setting.Setting;
+import io.balsa.server.setting.SettingType;
 import io.balsa.tls.TlsPolicy.Verification;
 
 import org.jspecify.annotations.Nullable;
 
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,8 +58,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Every setting of a member. Parsing, the options of `balsa serve`, the example file and the
-/// reference page all come from this table.
+/// Every setting of a member: the rows of this table, and then those of each feature. Parsing, the
+/// options of `balsa serve`, the example file and the reference page all come from [#all].
 ///
 /// To add one, add a row, and read it with [ServerConfig#get]. Add one only if two real deployments
 /// need different values.
@@ -90,15 +90,6 @@ public final class Settings {
     private static final SettingType<Long> HEXADECIMAL =
             matching("\\p{XDigit}{1,16}", "1 to 16 hexadecimal digits")
                     .map(digits -> Long.parseUnsignedLong(digits, 16));
-    private static final SettingType<String> BACKUP_LOCATION =
-            TEXT.map(String::strip)
-                    .that(
-                            url -> url.startsWith("s3://") || !url.contains("://"),
-                            "s3://BUCKET/PATH, or a directory");
-    private static final SettingType<URI> COLLECTOR =
-            matching("https?://.*", "the http:// or https:// address of a collector")
-                    .map(URI::create)
-                    .that(uri -> uri.getHost() != null, "a URL with a host");
     private static final SettingType<String> TOKEN =
             oneOf(
                     Stream.concat(
@@ -189,12 +180,6 @@ public final class Settings {
                                     + " plaintext HTTP requests, or `*`.")
                     .or("")
                     .etcd("host-whitelist");
-    public static final Setting<ConsoleMode> CONSOLE =
-            row(
-                            "console.mode",
-                            choice(ConsoleMode.class),
-                            "The [web console](../use/console.md): `on`, `read-only` or `off`.")
-                    .or("on");
 
     // ---- Raft ----
 
@@ -328,31 +313,6 @@ public final class Settings {
                                     + " and optionally `client_addr`, or"
                                     + " `2=10.0.0.2:2380,3=10.0.0.3:2380`.")
                     .or("");
-    public static final Setting<Boolean> AUTOPILOT =
-            row(
-                    "autopilot.enabled",
-                    FLAG,
-                    "Let the leader [replace and readmit members](autopilot.md). On by"
-                            + " default if the cluster assigns the ids.");
-    public static final Setting<Duration> STABILIZATION =
-            row(
-                            "autopilot.stabilization_secs",
-                            seconds(0),
-                            "How long a member must be healthy to be promoted or to lead,"
-                                    + " and silent to lose its name.")
-                    .or(10);
-    public static final Setting<Duration> REMOVE_DEAD_AFTER =
-            row(
-                            "autopilot.remove_dead_after_secs",
-                            seconds(0),
-                            "Remove members that have been silent for this long. 0 means never.")
-                    .or(0);
-    public static final Setting<Integer> VOTERS_MIN =
-            row(
-                            "autopilot.voters_min",
-                            integer(1, Integer.MAX_VALUE),
-                            "Dead voters are removed only while there are more voters than this.")
-                    .or(3);
 
     // ---- Data ----
 
@@ -414,36 +374,10 @@ public final class Settings {
                                     + " keeps all history.")
                     .reloadable()
                     .shared();
-    public static final Setting<String> BACKUP_URL =
-            row(
-                            "backup.url",
-                            BACKUP_LOCATION,
-                            "Where the [continuous backup](backup.md) goes:"
-                                    + " `s3://BUCKET/PATH`, or a directory.")
-                    .or("")
-                    .shared();
-    public static final Setting<Duration> BACKUP_INTERVAL =
-            row(
-                            "backup.interval_secs",
-                            number(1, 86_400).map(Duration::ofSeconds),
-                            "The interval between uploads.")
-                    .or(5)
-                    .reloadable();
-    public static final Setting<Duration> BACKUP_RETENTION =
-            row("backup.retention_secs", SECONDS, "How far back a restore can go.")
-                    .or(7 * 86_400)
-                    .reloadable();
-    public static final Setting<Path> BACKUP_KEY_FILE =
-            row(
-                            "backup.key_file",
-                            PATH,
-                            "The age identity, or its key for writing,"
-                                    + " that [encrypts](backup.md#encryption) the backup.")
-                    .shared();
     public static final Setting<String> RESTORE_FROM =
             row(
                             "restore.from",
-                            BACKUP_LOCATION,
+                            BackupLocation.URL,
                             "A backup, snapshot file or data directory to [restore at the"
                                     + " first start](restore.md#restoring-at-the-first-start).")
                     .or("");
@@ -534,20 +468,6 @@ public final class Settings {
                                     + " and nothing else.")
                     .or("")
                     .etcd("listen-metrics-urls");
-    public static final Setting<URI> TRACING_ENDPOINT =
-            row(
-                            "tracing.endpoint",
-                            COLLECTOR,
-                            "Send [traces](tracing.md) to this OTLP collector:"
-                                    + " `http://HOST:4317` for gRPC, `http://HOST:4318/v1/traces`"
-                                    + " for HTTP.")
-                    .etcd("distributed-tracing-address");
-    public static final Setting<Double> TRACING_RATIO =
-            row(
-                            "tracing.sample_ratio",
-                            FRACTION,
-                            "The fraction of requests to sample, where the client has not decided.")
-                    .or(1.0);
 
     // ---- Security ----
 
@@ -773,9 +693,6 @@ public final class Settings {
     /// Keeps to etcd's body of `/health`, and starts with a certificate that others would reject.
     public static final Setting<Boolean> AS_ETCD = internal("as_etcd", FLAG).or(false);
 
-    /// The launcher sets it if the JVM has the profiles of a training run.
-    public static final Setting<Boolean> WARM_UP = internal("warm_up", FLAG).or(false);
-
     public static final Setting<Boolean> MONITORING_ONLY =
             internal("monitoring_only", FLAG).or(false).etcd("enable-grpc-gateway");
     public static final Setting<List<ListenUrl>> HTTP_ONLY_LISTEN =
@@ -793,8 +710,6 @@ public final class Settings {
             internal("rotated_log_days", integer(0, 100_000)).or(0);
     public static final Setting<Boolean> EXTENSIVE_METRICS =
             internal("extensive_metrics", FLAG).or(false).etcd("metrics");
-    public static final Setting<String> TRACING_SERVICE =
-            internal("tracing_service_name", WORD).etcd("distributed-tracing-service-name");
     public static final Setting<Path> AUTO_TLS_DIR = internal("auto_tls_dir", PATH);
     public static final Setting<Integer> AUTO_TLS_DAYS =
             internal("auto_tls_days", integer(1, 1_000 * 365))
@@ -861,6 +776,12 @@ public final class Settings {
     public static final Setting<Duration> RESPONSE_TIMEOUT =
             internal("response_timeout_ms", MILLIS).or(60_000);
 
+    static {
+        for (var feature : FeatureList.all()) {
+            feature.settings().forEach(Settings::add);
+        }
+    }
+
     private Settings() {}
 
     /// In the order of the table.
@@ -874,7 +795,7 @@ public final class Settings {
     }
 
     /// Null if there is no such key.
-    static @Nullable Setting<?> find(String key) {
+    public static @Nullable Setting<?> find(String key) {
         return ALL.get(key);
     }
 
@@ -886,14 +807,19 @@ public final class Settings {
                 .orElse(null);
     }
 
-    private static <T> Setting<T> row(String key, SettingType<T> type, String text) {
-        var setting = new Setting<>(key, type, text);
-        ALL.put(key, setting);
+    private static <T> Setting<T> add(Setting<T> setting) {
+        if (ALL.put(setting.key(), setting) != null) {
+            throw new IllegalStateException(setting + " is declared twice");
+        }
         return setting;
     }
 
+    private static <T> Setting<T> row(String key, SettingType<T> type, String text) {
+        return add(new Setting<>(key, type, text));
+    }
+
     private static <T> Setting<T> internal(String name, SettingType<T> type) {
-        return row(Setting.INTERNAL + name, type, "");
+        return add(Setting.internal(name, type));
     }
 
     private static SettingType<String> matching(String regex, String expected) {

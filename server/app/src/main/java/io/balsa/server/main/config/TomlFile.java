@@ -1,11 +1,9 @@
 package io.balsa.server.main.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.joining;
 
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.StringNode;
 import tools.jackson.dataformat.toml.TomlMapper;
 
 import java.io.IOException;
@@ -115,20 +113,6 @@ record TomlFile(String name, Map<String, Object> literals, Map<String, Integer> 
             case ARRAY -> node.valueStream().map(TomlFile::literal).toList();
             case OBJECT -> flatten("", node, new LinkedHashMap<>());
             default -> node.asString();
-        };
-    }
-
-    /// A literal in TOML's syntax.
-    static String format(Object literal) {
-        return switch (literal) {
-            case Number _, Boolean _ -> literal.toString();
-            case List<?> items ->
-                    items.stream().map(TomlFile::format).collect(joining(", ", "[", "]"));
-            case Map<?, ?> table ->
-                    table.entrySet().stream()
-                            .map(field -> field.getKey() + " = " + format(field.getValue()))
-                            .collect(joining(", ", "{", "}"));
-            default -> StringNode.valueOf(literal.toString()).toString();
         };
     }
 

@@ -4,6 +4,9 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toSet;
 
 import io.balsa.server.main.config.ConfigException.Problem;
+import io.balsa.server.setting.Setting;
+import io.balsa.server.setting.SettingType;
+import io.balsa.server.setting.SettingValues;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +23,7 @@ import java.util.stream.IntStream;
 
 /// The value of each [Setting], with its source. Only [ConfigReader] changes it, and collects its
 /// errors here, so that all are reported at once. An invalid value is replaced by the default.
-public final class Values {
+public final class Values implements SettingValues.Draft {
     /// The variables that Kubernetes injects for each Service, which may be named balsa.
     private static final Pattern KUBERNETES_SERVICE =
             Pattern.compile(".*_(SERVICE_(HOST|PORT.*)|PORT(_\\d+_.*)?)");
@@ -100,8 +103,8 @@ public final class Values {
         }
     }
 
-    /// Sets the default, which may depend on other settings.
-    void derive(Setting<?> setting, Object literal) {
+    @Override
+    public void derive(Setting<?> setting, Object literal) {
         given.putIfAbsent(setting, new Given(literal, Source.DEFAULT, "default"));
         parsed.computeIfAbsent(setting, _ -> setting.type().parser().apply(literal));
     }
@@ -119,14 +122,9 @@ public final class Values {
         put(setting, new Given(literal, origin.source, origin.place));
     }
 
-    /// The value of a setting that has a default.
-    <T> T get(Setting<T> setting) {
-        return requireNonNull(find(setting), setting.key());
-    }
-
-    /// Null if it is not set, and has no default.
+    @Override
     @SuppressWarnings("unchecked") // The setting's own type has parsed it.
-    <T> @Nullable T find(Setting<T> setting) {
+    public <T> @Nullable T find(Setting<T> setting) {
         return (T) parsed.get(setting);
     }
 
@@ -152,12 +150,13 @@ public final class Values {
         var value = given.get(setting);
         return value == null
                 ? new Effective(setting, "", "default")
-                : new Effective(setting, TomlFile.format(value.literal), value.place);
+                : new Effective(setting, SettingType.format(value.literal), value.place);
     }
 
     // ---- Errors ----
 
-    void reject(Setting<?> setting, String message) {
+    @Override
+    public void reject(Setting<?> setting, String message) {
         problems.add(new Problem(has(setting) ? effective(setting).place : file.name(), message));
     }
 

@@ -14,7 +14,6 @@ import io.balsa.server.api.admin.health.HealthRoutes;
 import io.balsa.server.api.admin.health.HealthRoutes.GrpcHealth;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.HttpApi;
-import io.balsa.server.api.binding.OwnAddresses;
 import io.balsa.server.api.etcd.EtcdAuth;
 import io.balsa.server.api.etcd.EtcdCluster;
 import io.balsa.server.api.etcd.EtcdElection;
@@ -29,17 +28,9 @@ import io.balsa.server.api.gateway.Gateway;
 import io.balsa.server.api.keys.KeyRoutes;
 import io.balsa.server.api.metrics.ServerMetrics;
 import io.balsa.server.api.openapi.OpenApiRoute;
-import io.balsa.server.features.compat.failover.FailoverRoutes;
-import io.balsa.server.features.compat.openraft.OpenraftMetrics;
-import io.balsa.server.features.compat.openraft.OpenraftRoutes;
-import io.balsa.server.features.console.ConsoleRoutes;
-import io.balsa.server.features.debug.DebugRequests;
-import io.balsa.server.features.debug.DebugRequests.Diagnostics;
-import io.balsa.server.features.debug.DebugService;
-import io.balsa.server.features.tracing.Tracing;
+import io.balsa.server.features.RunningFeature;
 import io.balsa.server.kernel.lock.ClientElections;
-import io.balsa.server.kernel.member.Member;
-import io.balsa.server.kernel.pipeline.Endpoints;
+import io.balsa.server.kernel.member.Kernel;
 import io.balsa.server.main.config.ListenUrl;
 import io.balsa.server.main.config.ServerConfig;
 import io.balsa.server.main.config.Settings;
@@ -69,22 +60,20 @@ public final class ClientApis implements AutoCloseable {
     private static final int FRAGMENT_MARGIN_BYTES = 512 << 10;
 
     private final ServerConfig config;
-    private final Member member;
+    private final Kernel member;
     private final ClientUrls urls;
-    private final @Nullable Tracing tracing;
+    private final List<RunningFeature> features;
     private final ErrorDetails errors;
     private final BindableService admin;
     private final BindableService kv;
     private final List<BindableService> etcd;
     private final OpenResources parts = new OpenResources();
 
-    /// @param tracing null if calls are not traced
-    public ClientApis(
-            ServerConfig config, Member member, ClientUrls urls, @Nullable Tracing tracing) {
+    ClientApis(ServerConfig config, Kernel member, ClientUrls urls, List<RunningFeature> features) {
         this.config = config;
         this.member = member;
         this.urls = urls;
-        this.tracing = tracing;
+        this.features = features;
         this.errors =
                 new ErrorDetails(
                         member.store()::state,
@@ -100,35 +89,33 @@ public final class ClientApis implements AutoCloseable {
     }
 
     /// Creates the gRPC services. Call it once.
-    public List<BindableService> grpc(Diagnostics diagnostics) {
+    public List<BindableService> grpc() {
         var pipeline = member.pipeline();
         var grpc = new ArrayList<>(etcd);
         grpc.add(kv);
         grpc.add(new LeaseService(member.leases(), responseTimeoutNanos()).bind(pipeline));
-        grpc.replaceAll(this::traced);
+        features.forEach(feature -> grpc.replaceAll(feature::aroundService));
         grpc.add(admin);
-        var debug = new DebugRequests(diagnostics, member.login(), member.environment().runtime());
-        grpc.add(new DebugService(debug).bind(pipeline));
+        features.forEach(feature -> grpc.addAll(feature.services()));
         grpc.replaceAll(service -> () -> ServerInterceptors.intercept(service, errors));
-        grpc.add(GrpcService.requirePublic(GrpcHealth.of(member.readiness())));
-        grpc.add(GrpcService.requirePublic(ProtoReflectionServiceV1.newInstance()));
+        grpc.add(
+                GrpcService.requirePublic(
+                        pipeline.endpoints(), GrpcHealth.of(member.probes().readiness())));
+        grpc.add(
+                GrpcService.requirePublic(
+                        pipeline.endpoints(), ProtoReflectionServiceV1.newInstance()));
         return grpc;
-    }
-
-    private BindableService traced(BindableService service) {
-        var spans = tracing;
-        return spans == null ? service : () -> ServerInterceptors.intercept(service, spans.calls());
     }
 
     private List<BindableService> etcd() {
         var store = member.store();
         var requests = member.requests();
         var pipeline = member.pipeline();
-        var headers = new ResponseHeaders(member.environment().cluster(), config.node().id());
+        var headers = new ResponseHeaders(member.cluster(), config.node().id());
         var fragment = config.get(Settings.REQUEST_BYTES_MAX) + FRAGMENT_MARGIN_BYTES;
         var timeout = responseTimeoutNanos();
 
-        var leader = new LeaderRequirement(member.leaderPresence());
+        var leader = new LeaderRequirement(member.probes().leader());
         return Stream.of(
                         new EtcdKv(requests, headers, timeout).bind(pipeline),
                         new EtcdWatch(member.watches(), store, headers, fragment, timeout)
@@ -151,7 +138,7 @@ public final class ClientApis implements AutoCloseable {
 
     private EtcdMaintenance maintenance(ResponseHeaders headers) {
         return new EtcdMaintenance(
-                member.requests(), member.membership(), member.backupRequests(), headers);
+                member.requests(), member.membership(), member.snapshots(), headers);
     }
 
     private EtcdCluster cluster(ResponseHeaders headers) {
@@ -168,18 +155,11 @@ public final class ClientApis implements AutoCloseable {
         if (config.get(Settings.MONITORING_ONLY)) {
             return monitoring(metrics);
         }
-        var self =
-                new OwnAddresses(
-                        config.node().id(), config.cluster().name(), urls.peer(), urls.own());
         var routes = new HttpRoutes(metrics.http());
         var api = new HttpApi(routes, member.pipeline());
         Supplier<Membership> members = () -> member.store().state().membership();
-        addRoutes(api, metrics, self);
+        addRoutes(api, metrics);
         api.on(HttpMethod.GET, "/audit", new AuditRoute(parts.add(RecentAuditLines.attached())));
-        ConsoleRoutes.addTo(
-                api,
-                new ConsoleRoutes.Settings(config.get(Settings.CONSOLE), self.cluster(), self.id()),
-                member.environment().runtime().background());
         var pages = new WebOrigins(routes, Set.copyOf(config.get(Settings.CORS_ORIGINS)));
         var hosts =
                 new AllowedHosts(
@@ -187,15 +167,18 @@ public final class ClientApis implements AutoCloseable {
                         Set.copyOf(config.get(Settings.HTTP_HOSTS)),
                         () -> urls.hosts(members.get()),
                         path ->
-                                Endpoints.isProbe("GET " + path)
+                                member.pipeline().endpoints().isProbe("GET " + path)
                                         || path.matches("/version|/metrics|/v2/.*"));
-        return new RequestIds(tracing == null ? hosts : tracing.traced(hosts));
+        HttpHandler handler = hosts;
+        for (var feature : features) {
+            handler = feature.aroundRoutes(handler);
+        }
+        return new RequestIds(handler);
     }
 
-    private void addRoutes(HttpApi api, ServerMetrics metrics, OwnAddresses self) {
-        var store = member.store();
+    private void addRoutes(HttpApi api, ServerMetrics metrics) {
         var requests = member.requests();
-        var asJson = new OpenraftMetrics(store::state);
+        var asJson = metricsAsJson();
         var health = new HealthRoutes(member, !config.get(Settings.AS_ETCD));
         health.addProbes(api);
         health.addStatus(api);
@@ -204,21 +187,27 @@ public final class ClientApis implements AutoCloseable {
             api.on(HttpMethod.GET, "/metrics", routes::scrape)
                     .on(HttpMethod.GET, "/metrics/recent", routes::recent)
                     .on(HttpMethod.GET, "/metrics/snapshot", _ -> routes.snapshot());
-        } else {
+        } else if (asJson != null) {
             api.onHandler(HttpMethod.GET, "/metrics", asJson);
         }
         api.onHandler(HttpMethod.GET, "/openapi.json", new OpenApiRoute());
-        FailoverRoutes.addTo(api, requests, member.membership(), self, asJson);
+        features.forEach(feature -> feature.addRoutes(api));
         KeyRoutes.addTo(api, requests, member.leases());
         var services = Stream.concat(etcd.stream(), Stream.of(kv, admin));
         new Gateway(services.map(metrics.calls()::counting).toList()).addTo(api);
-        OpenraftRoutes.addTo(api, requests, member.membership(), self);
+    }
+
+    private @Nullable HttpHandler metricsAsJson() {
+        return features.stream()
+                .flatMap(feature -> Stream.ofNullable(feature.metricsAsJson()))
+                .findFirst()
+                .orElse(null);
     }
 
     /// The routes of a metrics listener, which lets monitoring work without access to the data.
     HttpHandler monitoring(ServerMetrics metrics) {
         var routes = new HttpRoutes(metrics.http());
-        var json = new OpenraftMetrics(member.store()::state);
+        var json = metricsAsJson();
         var api = new HttpApi(routes, member.pipeline());
         api.on(HttpMethod.GET, "/metrics", new MetricsRoutes(metrics, json)::scrape);
         new HealthRoutes(member, !config.get(Settings.AS_ETCD)).addProbes(api);

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.net.protocol.SocketFamily;
 import io.balsa.server.api.metrics.ServerMetrics;
-import io.balsa.server.kernel.member.Member;
+import io.balsa.server.kernel.member.Kernel;
 import io.balsa.server.kernel.runtime.memory.Ledger;
 import io.balsa.server.kernel.runtime.memory.Ledger.Classification;
 import io.balsa.server.kernel.runtime.memory.Ledger.Classification.Reserve;
@@ -74,7 +74,7 @@ record ClientPortOpener(
 
     /// Opens the listeners whose purpose has handlers. Returns the number of the first TCP port for
     /// clients; 0 if there is none.
-    int open(Map<Purpose, Handlers> handlers, Member member, ServerMetrics metrics)
+    int open(Map<Purpose, Handlers> handlers, Kernel member, ServerMetrics metrics)
             throws StartException {
         var listeners =
                 config.listeners().stream()

@@ -7,9 +7,10 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.base.disk.FileDisk;
 import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.raft.net.Identity;
-import io.balsa.server.kernel.backup.ContinuousBackup.BackupLocation;
-import io.balsa.server.kernel.backup.archive.BackupReader.RestoreTarget;
+import io.balsa.server.features.BackupLocation;
+import io.balsa.server.features.Backups;
 import io.balsa.server.kernel.lifecycle.Intent;
+import io.balsa.server.kernel.restore.RestoreTarget;
 import io.balsa.server.kernel.restore.RestoredStore.InitialMember;
 import io.balsa.server.kernel.restore.RestoredStore.Options;
 import io.balsa.server.kernel.restore.RestoredStore.Summary;
@@ -17,8 +18,8 @@ import io.balsa.server.kernel.snapshot.SnapshotFile;
 import io.balsa.server.kernel.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.kernel.snapshot.SnapshotFile.Progress;
 import io.balsa.server.kernel.time.TimeMarker.RevisionBump;
+import io.balsa.server.main.FeatureList;
 import io.balsa.server.main.config.ServerConfig;
-import io.balsa.server.main.process.BackupStores;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -199,30 +201,19 @@ public final class ClusterRestore {
                     "a continuous backup has no history, and may lack the last"
                             + " writes: remove --keep-revisions");
         }
-        try (var archive =
-                BackupStores.open(
-                        new BackupLocation(source.locations.getFirst(), source.keyFile))) {
-            var reader = archive.reader();
-            var spans = reader.spans();
-            var last = spans.isEmpty() ? 0 : spans.getLast().last().revision();
-            return reader.read(
-                    source.target,
-                    options.acceptsPartial(),
-                    progress,
-                    point -> {
-                        var summary =
-                                create(point, point.cluster(), Math.max(last, point.revision()));
-                        var warnings = new ArrayList<String>();
-                        reader.problems().forEach(each -> warnings.add("in the backup, " + each));
-                        reader.branch()
-                                .notices()
-                                .forEach(each ->
-                                        warnings.add("in the backup, " + each.description()));
-                        Optional.ofNullable(point.doubt()).ifPresent(warnings::add);
-                        return new Result(
-                                point.revision(), point.time(), summary, point.missing(), warnings);
-                    });
-        }
+        var from = new BackupLocation(source.locations.getFirst(), source.keyFile);
+        var query =
+                new Backups.Query(
+                        from, OptionalLong.empty(), source.target, options.acceptsPartial());
+        return FeatureList.requireBackups().read(query, progress, this::fromState);
+    }
+
+    private Result fromState(Backups.State state) throws StartException, IOException {
+        var summary = create(state.content(), state.cluster(), state.lastRevision());
+        var warnings = new ArrayList<>(state.warnings().get());
+        Optional.ofNullable(state.doubt()).ifPresent(warnings::add);
+        return new Result(
+                state.content().revision(), state.time(), summary, state.missing().get(), warnings);
     }
 
     /// @param lastRevision the highest that the source knows of

@@ -94,7 +94,7 @@ public final class IntentReader {
                 way,
                 config.get(Settings.FORCE_NEW),
                 config.get(Settings.REPAIR_DATA),
-                config.autopilot(),
+                config.automation(),
                 config.timing().electionMinNanos());
     }
 

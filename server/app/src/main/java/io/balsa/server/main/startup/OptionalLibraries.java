@@ -1,10 +1,10 @@
 package io.balsa.server.main.startup;
 
 import io.balsa.raft.rocksdb.RocksLibrary;
+import io.balsa.server.main.FeatureList;
 import io.balsa.server.main.config.ServerConfig;
 import io.balsa.server.main.config.ServerConfig.LogKind;
 import io.balsa.server.main.config.Settings;
-import io.balsa.server.main.process.BackupStores;
 
 import java.io.IOException;
 
@@ -19,9 +19,8 @@ public final class OptionalLibraries {
         if (config.get(Settings.LOG_KIND) == LogKind.ROCKSDB) {
             RocksLibrary.load();
         }
-        var backups = config.backups();
-        if (backups != null) {
-            BackupStores.open(backups.location()).close();
+        for (var feature : FeatureList.all()) {
+            feature.verify(config);
         }
     }
 }

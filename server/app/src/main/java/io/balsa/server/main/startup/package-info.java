@@ -1,6 +1,7 @@
-/// Starts a member: runs the preflight checks, then opens all components in order.
+/// Starts a member. [Wiring] is the list of its parts, for a process and for the simulator alike.
 ///
-/// Start with [StartupSequence] and [Preflight].
+/// In a process, the supervisor acts through [ProcessPlatform], which runs the [Preflight] checks
+/// and opens the data directory. [MemberPorts] then opens the ports around the wiring.
 @NullMarked
 package io.balsa.server.main.startup;
 

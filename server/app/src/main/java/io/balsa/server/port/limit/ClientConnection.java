@@ -1,6 +1,5 @@
 package io.balsa.server.port.limit;
 
-import io.balsa.server.kernel.pipeline.Endpoints;
 import io.balsa.server.kernel.request.CallerCredentials;
 import io.balsa.server.kernel.request.RequestMemory.CallClassifier;
 import io.balsa.server.kernel.request.admission.ConnectionLimit;
@@ -176,12 +175,12 @@ public final class ClientConnection {
 
     /// Whether a call must go to another member.
     public boolean sheds(String endpoint) {
-        return port.isShedding().get() && Endpoints.needsStore(endpoint);
+        return port.isShedding().get() && port.classifier().needsStore(endpoint);
     }
 
     /// Who pays for a request whose headers have arrived.
     public Payer classify(String endpoint, CallerCredentials credentials) {
-        if (!usesStore && Endpoints.needsStore(endpoint)) {
+        if (!usesStore && port.classifier().needsStore(endpoint)) {
             usesStore = true;
             channel.attr(USES_STORE).set(true);
         }

@@ -11,9 +11,10 @@ import io.balsa.raft.node.options.SnapshotOptions;
 import io.balsa.raft.node.options.SnapshotOptions.MergePolicy;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
-import io.balsa.server.kernel.backup.ContinuousBackup.BackupLocation;
-import io.balsa.server.kernel.backup.ContinuousBackup.BackupSettings;
-import io.balsa.server.kernel.backup.archive.BackupReader.RestoreTarget;
+import io.balsa.server.features.BackupLocation;
+import io.balsa.server.features.backup.BackupFeature;
+import io.balsa.server.features.backup.ContinuousBackup.BackupSettings;
+import io.balsa.server.kernel.restore.RestoreTarget;
 import io.balsa.server.port.limit.ClientPortLimits;
 
 import org.junit.jupiter.api.Test;
@@ -91,7 +92,7 @@ log_retention_bytes = 9
                         join_addrs = "127.0.0.1:2380"
                         """);
 
-        assertThat(config.backups())
+        assertThat(BackupFeature.configured(config))
                 .isEqualTo(
                         new BackupSettings(
                                 new BackupLocation("saved", Path.of("key")),
@@ -102,7 +103,7 @@ log_retention_bytes = 9
                         new ServerConfig.Restore(
                                 new BackupLocation("s3://old", Path.of("old-key")),
                                 new RestoreTarget.Time(Instant.parse("2026-12-20T18:00:00Z"))));
-        assertThat(parse("").backups()).isNull();
+        assertThat(BackupFeature.configured(parse(""))).isNull();
     }
 
     @Test

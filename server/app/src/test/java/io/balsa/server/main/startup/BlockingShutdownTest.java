@@ -3,7 +3,7 @@ package io.balsa.server.main.startup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.base.thread.OpenResources;
-import io.balsa.server.main.startup.ProcessMachine.BlockingShutdown;
+import io.balsa.server.main.startup.ProcessPlatform.BlockingShutdown;
 
 import org.junit.jupiter.api.Test;
 

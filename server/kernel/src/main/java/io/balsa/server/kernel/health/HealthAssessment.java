@@ -24,7 +24,6 @@ import io.balsa.wire.v1.HealthReport;
 
 import org.jspecify.annotations.Nullable;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,9 +38,6 @@ import java.util.function.Predicate;
 final class HealthAssessment {
     private static final int QUOTA_PERCENT_MAX = 85;
 
-    /// A backup may be this much older than its interval, so that one slow upload raises no alert.
-    private static final long BACKUP_GRACE_SECONDS = 30;
-
     @SuppressWarnings("InlineFormatString") // It is named for readability.
     private static final String REPLACE =
             "Stop it, run 'balsa member remove %s', and let it join again with an empty data"
@@ -52,9 +48,6 @@ final class HealthAssessment {
 
     private static final String CHECK_DISK = "Check the disk, and other processes that use it.";
 
-    private static final String CHECK_DESTINATION =
-            "Check the leader's log, and the destination in backup.url.";
-
     private static final String REGAIN_QUORUM =
             "Restart or reconnect members until a majority of the voters is up with its data. If"
                     + " that data is lost, stop all members, start the one with the highest last"
@@ -64,13 +57,20 @@ final class HealthAssessment {
     private final RaftState state;
     private final ReplicatedStore store;
     private final StoreUsage usage;
+    private final List<HealthCheck> checks;
     private final Instant now;
 
     private final List<ClusterHealth.Member> members;
     private final List<Problem> problems = new ArrayList<>();
     private final ClusterHealth.Builder verdict = ClusterHealth.newBuilder();
 
-    HealthAssessment(ClusterView view, ReplicatedStore store, StoreUsage usage, Instant now) {
+    HealthAssessment(
+            ClusterView view,
+            ReplicatedStore store,
+            StoreUsage usage,
+            List<HealthCheck> checks,
+            Instant now) {
+        this.checks = checks;
         this.view = view;
         this.state = view.state();
         this.store = store;
@@ -130,7 +130,7 @@ final class HealthAssessment {
         members.forEach(this::checkState);
         view.reports().forEach(this::checkReport);
         checkQuota();
-        checkBackups();
+        runChecks();
         checkClocks();
         checkUniformity();
         problems.sort(comparing(Problem::getKind));
@@ -305,70 +305,17 @@ final class HealthAssessment {
         }
     }
 
-    /// Only the leader uploads, and knows how far the backup is.
-    private void checkBackups() {
+    private void runChecks() {
         var own = view.reports().get(state.member());
-        if (own == null
-                || !state.member().equals(state.leader())
-                || view.reports().values().stream().noneMatch(each -> each.report().hasBackups())) {
-            return;
-        }
-        if (!own.report().hasBackups()) {
-            add(
-                    Kind.BACKUP_OVERDUE,
-                    null,
-                    "nothing is backed up, because the leader has no backup.url",
-                    "Set the same backup.url on all members.");
-            return;
-        }
-        var backups = own.report().getBackups();
-        var isRestorable = backups.getRevision() > 0;
-        if (isRestorable) {
-            verdict.setBackupAgeSeconds(backups.getAgeSeconds())
-                    .setBackupOldestUnixSeconds(backups.getOldestUnixSeconds())
-                    .setBackupRevision(backups.getRevision())
-                    .setBackupCheckedUnixSeconds(backups.getCheckedUnixSeconds());
-        }
-        if (!backups.getTimeline().isEmpty()) {
-            verdict.setBackupTimeline(backups.getTimeline());
-        }
-        var end =
-                " This is reported for a day, or until %s/changes/notice-* is deleted."
-                        .formatted(backups.getTimeline());
-        if (!backups.getFork().isEmpty()) {
-            add(
-                    Kind.BACKUP_FORKED,
-                    null,
-                    backups.getFork(),
-                    ("Give copies of the cluster another backup.url, or none. A"
-                                    + " restore of this cluster must name the timeline %s.%s")
-                            .formatted(backups.getTimeline(), end));
-        }
-        if (!backups.getDamage().isEmpty()) {
-            add(
-                    Kind.BACKUP_DAMAGED,
-                    null,
-                    "in the backup, " + backups.getDamage(),
-                    "Find out what changes or deletes objects at backup.url, such as"
-                            + " a lifecycle rule."
-                            + end);
-        }
-        if (backups.getAgeSeconds() > backups.getIntervalSeconds() + BACKUP_GRACE_SECONDS) {
-            add(
-                    Kind.BACKUP_OVERDUE,
-                    null,
-                    isRestorable
-                            ? "the backup is %s behind".formatted(duration(backups.getAgeSeconds()))
-                            : "the backup has been incomplete or unreachable for "
-                                    + duration(backups.getAgeSeconds()),
-                    CHECK_DESTINATION);
-        } else if (backups.getCheckOutageSeconds() > BACKUP_GRACE_SECONDS) {
-            add(
-                    Kind.BACKUP_OVERDUE,
-                    null,
-                    "the backup may not be restorable: its check has been failing for "
-                            + duration(backups.getCheckOutageSeconds()),
-                    CHECK_DESTINATION);
+        if (own != null && state.member().equals(state.leader())) {
+            var reports = view.reports().values().stream().map(Known::report).toList();
+            for (var check : checks) {
+                check.assess(
+                        own.report(),
+                        reports,
+                        verdict,
+                        (kind, what, remedy) -> add(kind, null, what, remedy));
+            }
         }
     }
 
@@ -390,7 +337,7 @@ final class HealthAssessment {
                         member,
                         "has a clock that is %s %s the others"
                                 .formatted(
-                                        duration((Math.abs(millis) + 500) / 1_000),
+                                        HealthCheck.duration((Math.abs(millis) + 500) / 1_000),
                                         millis > 0 ? "ahead of" : "behind"),
                         "Synchronize the clocks with NTP: tokens and certificates depend on them.");
             }
@@ -577,7 +524,9 @@ final class HealthAssessment {
                         .formatted(
                                 certificate.getName(),
                                 view.label(member),
-                                left < 0 ? "has expired" : "expires in " + duration(left)),
+                                left < 0
+                                        ? "has expired"
+                                        : "expires in " + HealthCheck.duration(left)),
                 "Renew it. The member reloads its files without a restart.");
     }
 
@@ -601,16 +550,5 @@ final class HealthAssessment {
                         .setDescription(sentence + ".")
                         .setRemedy(remedy)
                         .build());
-    }
-
-    private static String duration(long seconds) {
-        var time = Duration.ofSeconds(seconds);
-        if (time.toDays() >= 2) {
-            return time.toDays() + " days";
-        }
-        if (time.toHours() >= 2) {
-            return time.toHours() + " hours";
-        }
-        return time.toMinutes() >= 2 ? time.toMinutes() + " minutes" : seconds + " s";
     }
 }

@@ -12,8 +12,6 @@ import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.server.kernel.backup.ContinuousBackup;
-import io.balsa.server.kernel.backup.archive.Timeline.Notice;
 import io.balsa.server.kernel.health.PeerReports.Known;
 import io.balsa.server.kernel.runtime.ServiceRuntime;
 import io.balsa.server.kernel.space.UpkeepTask;
@@ -33,6 +31,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /// The health of the cluster: one verdict that the command line, the console, the metrics and the
@@ -59,7 +58,7 @@ public final class HealthMonitor {
     private final UpkeepTask upkeep;
     private final SteppingAside aside;
     private final Supplier<Histogram> fsyncs;
-    private final @Nullable ContinuousBackup backups;
+    private final List<HealthCheck> checks = new CopyOnWriteArrayList<>();
     private final int priority;
     private final ReportTransport transport;
     private final Timing timing;
@@ -94,7 +93,6 @@ public final class HealthMonitor {
     /// Starts to exchange reports, until the scheduler shuts down.
     ///
     /// @param fsyncs the latencies of all fsyncs of the log
-    /// @param backups null without a continuous backup
     public HealthMonitor(
             ReplicatedStore store,
             PeerReports peers,
@@ -102,7 +100,6 @@ public final class HealthMonitor {
             UpkeepTask upkeep,
             SteppingAside aside,
             Supplier<Histogram> fsyncs,
-            @Nullable ContinuousBackup backups,
             ReportTransport transport,
             RaftSetup<?> raft,
             ServiceRuntime runtime) {
@@ -112,7 +109,6 @@ public final class HealthMonitor {
         this.upkeep = upkeep;
         this.aside = aside;
         this.fsyncs = fsyncs;
-        this.backups = backups;
         this.transport = transport;
         this.priority = raft.options().priority();
         this.timing = raft.timing();
@@ -120,6 +116,10 @@ public final class HealthMonitor {
         this.incarnation = runtime.random().nextLong();
         transport.deliverTo(peers);
         runtime.scheduler().repeat(this::poll, POLL_NANOS);
+    }
+
+    public void add(HealthCheck check) {
+        checks.add(check);
     }
 
     /// Sets what should be the same on all members.
@@ -176,6 +176,11 @@ public final class HealthMonitor {
         return view(store.state()).stateOf(member);
     }
 
+    /// Whether a member has responded recently. Only the leader's view is reliable.
+    public boolean responds(MemberId member) {
+        return stateOf(member) != State.UNREACHABLE;
+    }
+
     /// For how long this leader has seen a follower in that state, at most since the start of its
     /// term and without its own pauses. 0 if the follower is in another state now.
     public long nanosIn(MemberId follower, State state) {
@@ -223,7 +228,7 @@ public final class HealthMonitor {
     }
 
     private ClusterHealth assess(ClusterView view) {
-        return new HealthAssessment(view, store, usage, runtime.wallClock().instant())
+        return new HealthAssessment(view, store, usage, checks, runtime.wallClock().instant())
                 .verdict(whyNoLeader, isSeparate);
     }
 
@@ -300,9 +305,7 @@ public final class HealthMonitor {
         if (upkeep.space().isNearlyFull()) {
             report.setDiskFreeBytes(upkeep.space().freeBytes());
         }
-        if (backups != null) {
-            report.setBackups(backups(backups));
-        }
+        checks.forEach(check -> check.describe(report));
         for (var certificate : certificates.get().entrySet()) {
             report.addExpiringCertificatesBuilder()
                     .setName(certificate.getKey())
@@ -329,34 +332,6 @@ public final class HealthMonitor {
             return State.ISOLATED;
         }
         return ClusterView.stateOf(state.disk(), state.logTrust() == LogTrust.PROVEN);
-    }
-
-    private static HealthReport.Backups backups(ContinuousBackup backups) {
-        var report = HealthReport.Backups.newBuilder();
-        report.setIntervalSeconds(backups.interval().toSeconds());
-        var status = backups.status();
-        if (status == null) {
-            return report.build();
-        }
-        var span = status.span();
-        if (span != null) {
-            report.setOldestUnixSeconds(span.oldest().getEpochSecond())
-                    .setRevision(span.revision())
-                    .setCheckedUnixSeconds(span.checked().getEpochSecond());
-        }
-        for (var notice : status.alarms()) {
-            var _ =
-                    notice.kind() == Notice.Event.FORK
-                            ? report.setFork(notice.description())
-                            : report.setDamage(notice.description());
-        }
-        if (status.isDamaged()) {
-            report.setDamage("objects are damaged, and are being uploaded again");
-        }
-        return report.setAgeSeconds(status.age().toSeconds())
-                .setCheckOutageSeconds(status.checkOutage().toSeconds())
-                .setTimeline(status.timeline())
-                .build();
     }
 
     /// Logs the leader's verdict when it has changed and stayed that way, so that a start or a

@@ -3,8 +3,8 @@ package io.balsa.server.kernel.join;
 import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.server.kernel.autopilot.Autopilot;
-import io.balsa.server.kernel.autopilot.Autopilot.Obstacle;
+import io.balsa.server.kernel.health.HealthMonitor;
+import io.balsa.server.kernel.join.Replacer.Obstacle;
 import io.balsa.server.kernel.request.RequestFailure;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.Reason;
@@ -18,11 +18,14 @@ import java.util.TreeMap;
 
 /// Compares a process without data that wants to be added with the current members. No two members
 /// may share an address or a name.
+///
+/// @param replacesMembers whether there is a [Replacer]
 record JoinCheck(
         JoinRequest request,
         Membership membership,
         Map<MemberId, MemberAttributes> attributes,
-        Autopilot autopilot) {
+        HealthMonitor health,
+        boolean replacesMembers) {
     /// Members that have added themselves may never start.
     private static final int AWAITING_PROMOTION_MAX = 2;
 
@@ -37,13 +40,11 @@ record JoinCheck(
                 .orElse(null);
     }
 
-    /// Without autopilot, only one whose name a member with autopilot has reserved.
+    /// Without a replacer, only one whose name a member with a replacer has reserved.
     private boolean isStoppedLearner(MemberId id) {
         return hasName(id)
                 && !membership.isVoter(id)
-                && (autopilot.settings().isEnabled()
-                        ? !autopilot.responds(id)
-                        : membership.promotable().contains(id));
+                && (replacesMembers ? !health.responds(id) : membership.promotable().contains(id));
     }
 
     boolean isUnnamed(MemberId id) {
@@ -75,7 +76,7 @@ record JoinCheck(
         var waiting = membership.promotable();
         if (own == null && obstacles.isEmpty() && waiting.size() >= AWAITING_PROMOTION_MAX) {
             obstacles.put(
-                    waiting.stream().min(Comparator.comparing(autopilot::responds)).orElseThrow(),
+                    waiting.stream().min(Comparator.comparing(health::responds)).orElseThrow(),
                     new Obstacle(
                             "only %d learners may wait for their promotion"
                                     .formatted(AWAITING_PROMOTION_MAX),
@@ -97,7 +98,7 @@ record JoinCheck(
             return new Obstacle("a process without data has its address", false);
         }
         var willVote = membership.isVoter(id) || membership.promotable().contains(id);
-        return isNew && autopilot.settings().isEnabled() && isUnnamed(id) && willVote
+        return isNew && replacesMembers && isUnnamed(id) && willVote
                 ? new Obstacle(
                         "it has not published its name, which a joining member may share", false)
                 : null;

@@ -14,7 +14,7 @@ import io.balsa.raft.RaftState;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.Role;
-import io.balsa.server.kernel.autopilot.Autopilot;
+import io.balsa.server.kernel.health.HealthMonitor;
 import io.balsa.server.kernel.membership.ClusterAdmin;
 import io.balsa.server.kernel.membership.ClusterAdmin.ClusterChange.AddNewMember;
 import io.balsa.server.kernel.membership.ClusterAdmin.ClusterChange.Conditional;
@@ -50,13 +50,13 @@ public final class JoinRequests {
     private final long cluster;
     private final ReplicatedStore store;
     private final ClusterAdmin admin;
-    private final Autopilot autopilot;
+    private final HealthMonitor health;
     private final Scheduler clock;
     private final Policy policy;
-    private final Supplier<CompletableFuture<?>> growth;
     private final JoinAudit audit;
     private final Semaphore capacity = new Semaphore(IN_FLIGHT_MAX);
     private final Semaphore adding = new Semaphore(1);
+    private volatile @Nullable Replacer replacer;
 
     /// Who may add itself to the cluster.
     ///
@@ -81,30 +81,34 @@ public final class JoinRequests {
         }
     }
 
-    /// @param growth fails with the remedy if the cluster of this sole voter must not grow
     public JoinRequests(
             long cluster,
             ReplicatedStore store,
             ClusterAdmin admin,
-            Autopilot autopilot,
+            HealthMonitor health,
             Scheduler clock,
             Policy policy,
-            JoinAudit audit,
-            Supplier<CompletableFuture<?>> growth) {
-        this.growth = growth;
+            JoinAudit audit) {
         this.audit = audit;
         this.cluster = cluster;
         this.store = store;
         this.admin = admin;
-        this.autopilot = autopilot;
+        this.health = health;
         this.clock = clock;
         this.policy = policy;
+    }
+
+    /// Lets `other` remove the members that keep a joining one out.
+    public void replaceMembersWith(Replacer other) {
+        replacer = other;
     }
 
     /// Never fails: errors are a part of the response.
     ///
     /// @param caller its certificate and address, for the audit log
-    public CompletableFuture<JoinResponse> serve(JoinRequest request, String caller) {
+    /// @param growth fails with the remedy if the cluster of this sole voter must not grow
+    public CompletableFuture<JoinResponse> serve(
+            JoinRequest request, String caller, Supplier<CompletableFuture<?>> growth) {
         if (!capacity.tryAcquire()) {
             var busy = RequestFailure.rejected(Reason.OVERLOADED, "too many join requests");
             return completedFuture(error(busy));
@@ -112,7 +116,7 @@ public final class JoinRequests {
         CompletableFuture<JoinResponse> response =
                 switch (request.getAction()) {
                     case LIST -> current().thenApply(state -> list(state.membership()));
-                    case ADD -> addExclusively(request, caller);
+                    case ADD -> addExclusively(request, caller, growth);
                     case DESCRIBE, READ, UNRECOGNIZED ->
                             failedFuture(RequestFailure.invalid("unknown request: upgrade Balsa"));
                 };
@@ -131,7 +135,8 @@ public final class JoinRequests {
     }
 
     /// Requests are served one at a time, so that each sees the name of the one before.
-    private CompletableFuture<JoinResponse> addExclusively(JoinRequest request, String caller) {
+    private CompletableFuture<JoinResponse> addExclusively(
+            JoinRequest request, String caller, Supplier<CompletableFuture<?>> growth) {
         if (request.getCluster() != cluster) {
             return failedFuture(retryable("it is a member of another cluster"));
         }
@@ -141,7 +146,7 @@ public final class JoinRequests {
         if (!adding.tryAcquire()) {
             return failedFuture(retryable("another member is joining"));
         }
-        return permitGrowth()
+        return permitGrowth(growth)
                 .thenCompose(_ -> add(request, caller))
                 .thenApply(id ->
                         JoinResponse.newBuilder()
@@ -151,7 +156,7 @@ public final class JoinRequests {
                 .whenComplete((_, _) -> adding.release());
     }
 
-    private CompletableFuture<?> permitGrowth() {
+    private CompletableFuture<?> permitGrowth(Supplier<CompletableFuture<?>> growth) {
         return !policy.allowsSelfJoin || store.state().membership().voters().size() > 1
                 ? completedFuture(true)
                 : growth.get();
@@ -162,14 +167,16 @@ public final class JoinRequests {
     }
 
     private CompletableFuture<MemberId> add(JoinRequest request, RaftState state, String caller) {
-        var isEnabled = autopilot.settings().isEnabled();
-        if (isEnabled && !(state.role() instanceof Role.Leader)) {
+        var replacing = replacer;
+        var replaces = replacing != null;
+        if (replaces && !(state.role() instanceof Role.Leader)) {
             return failedFuture(retryable("it is not the leader"));
         }
-        var admission = new JoinCheck(request, state.membership(), store.members(), autopilot);
+        var admission =
+                new JoinCheck(request, state.membership(), store.members(), health, replaces);
         var own = admission.unusedId();
         var isPermitted = policy.permits(request, store.auth().isEnabled());
-        if (own != null && (!isPermitted || !isEnabled) && admission.isUnnamed(own)) {
+        if (own != null && (!isPermitted || !replaces) && admission.isUnnamed(own)) {
             return completedFuture(own); // An operator has added it.
         }
         if (!isPermitted) {
@@ -177,15 +184,15 @@ public final class JoinRequests {
         }
         var obstacles = admission.obstacles();
         if (!obstacles.isEmpty()) {
-            return isEnabled
-                    ? autopilot.removeFirst(obstacles, state).thenCompose(_ -> add(request, caller))
+            return replacing != null
+                    ? replacing.removeFirst(obstacles, state).thenCompose(_ -> add(request, caller))
                     : audited(failedFuture(admission.rejection()), request, caller);
         }
         var added =
                 own != null
                         ? completedFuture(own)
                         : audited(submit(request, state), request, caller);
-        return isEnabled ? added.thenCompose(id -> reserveName(id, request.getName())) : added;
+        return replaces ? added.thenCompose(id -> reserveName(id, request.getName())) : added;
     }
 
     private <T> CompletableFuture<T> audited(

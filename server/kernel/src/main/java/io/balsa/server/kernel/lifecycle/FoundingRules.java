@@ -1,6 +1,5 @@
 package io.balsa.server.kernel.lifecycle;
 
-import io.balsa.server.kernel.backup.archive.Archive;
 import io.balsa.server.kernel.lifecycle.Holdings.Empty;
 import io.balsa.server.kernel.lifecycle.Rules.Decision;
 import io.balsa.server.kernel.lifecycle.Rules.Decision.Refuse;
@@ -48,7 +47,7 @@ record FoundingRules(Intent intent, Survey survey, Empty disk) {
         }
         var later =
                 backups.timelines().stream()
-                        .filter(name -> intent.isRestoredAlike(Archive.clusterOf(name)))
+                        .filter(name -> intent.isRestoredAlike(TimelineNames.clusterOf(name)))
                         .toList();
         return later.isEmpty()
                 ? null

@@ -2,8 +2,8 @@ package io.balsa.server.kernel.lifecycle;
 
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.net.Identity;
-import io.balsa.server.kernel.autopilot.Autopilot.AutopilotSettings;
 import io.balsa.server.kernel.membership.Address;
+import io.balsa.server.kernel.membership.Automation;
 import io.balsa.wire.v1.JoinResponse;
 
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ public record Intent(
         Way way,
         boolean forcesNew,
         boolean repairs,
-        AutopilotSettings autopilot,
+        Automation automation,
         long electionNanos) {
 
     /// How a member without data becomes part of a cluster.
@@ -146,7 +146,7 @@ public record Intent(
         return (way instanceof Initial initial
                         && initial.foundsAlone()
                         && id == null
-                        && autopilot.isEnabled())
+                        && automation.replacesMembers())
                 || (way instanceof Discovery discovery && discovery.expectedVoters == 1);
     }
 }

@@ -19,7 +19,7 @@ import io.balsa.raft.spi.LogWrite;
 import io.balsa.server.kernel.lifecycle.Holdings.Damage;
 import io.balsa.server.kernel.lifecycle.Holdings.Damage.Kind;
 import io.balsa.server.kernel.lifecycle.Holdings.Stopped;
-import io.balsa.server.kernel.lifecycle.Supervisor.Machine;
+import io.balsa.server.kernel.lifecycle.Supervisor.Platform;
 import io.balsa.server.kernel.lifecycle.Supervisor.Storage;
 import io.balsa.server.kernel.membership.Address;
 import io.balsa.server.kernel.membership.ForcedMembership;
@@ -211,7 +211,7 @@ final class Opened {
     /// Makes the member the only one of a new cluster, and returns its identity there. Operators
     /// forget to remove the setting, so a file records that it has been applied. That is written
     /// last, and the steps before it can be repeated.
-    Identity force(Intent intent, Stopped disk, Machine machine) throws IOException {
+    Identity force(Intent intent, Stopped disk, Platform platform) throws IOException {
         var self = disk.identity();
         if (disk.damage() != null) {
             keepLaterRevisions();
@@ -225,7 +225,7 @@ final class Opened {
         }
         var cluster = intent.successorOf(self.cluster());
         files.addPredecessor(self.cluster());
-        machine.moveTo(cluster);
+        platform.moveTo(cluster);
         forced.write(self.member(), intent.address().toString());
         files.forgetCommitted();
         files.setMilestones(List.of());

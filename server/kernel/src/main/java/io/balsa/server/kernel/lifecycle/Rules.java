@@ -665,7 +665,7 @@ record Rules(Intent intent, Survey survey) {
         var retired = member.state().committed().membership().retired();
         var hasWitnessed = member.wasInContact() && retired.contains(member.identity().member());
         return intent.way() instanceof Discovery
-                && (intent.autopilot().removesDeadMembers() || !hasWitnessed);
+                && (intent.automation().removesDeadMembers() || !hasWitnessed);
     }
 
     private boolean hasLeader(RaftState state) {

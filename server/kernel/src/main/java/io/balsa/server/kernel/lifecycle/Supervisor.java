@@ -16,8 +16,6 @@ import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.net.Identity;
-import io.balsa.server.kernel.backup.archive.Archive;
-import io.balsa.server.kernel.join.JoinRequests;
 import io.balsa.server.kernel.lifecycle.Holdings.Empty;
 import io.balsa.server.kernel.lifecycle.Holdings.Running;
 import io.balsa.server.kernel.lifecycle.Holdings.Stopped;
@@ -33,7 +31,7 @@ import io.balsa.server.kernel.lifecycle.Rules.Decision.Resume;
 import io.balsa.server.kernel.lifecycle.Rules.Decision.Start;
 import io.balsa.server.kernel.lifecycle.Rules.Decision.Wait;
 import io.balsa.server.kernel.lifecycle.Rules.Decision.Yield;
-import io.balsa.server.kernel.member.Member;
+import io.balsa.server.kernel.member.Kernel;
 import io.balsa.server.kernel.membership.Address;
 import io.balsa.server.kernel.request.FailureCauses;
 import io.balsa.server.kernel.request.NotAMember;
@@ -68,7 +66,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
-/// Runs a member's life: asks the [Rules] for the next step, takes it on a [Machine], and asks
+/// Runs a member's life: asks the [Rules] for the next step, takes it on a [Platform], and asks
 /// again, also while the member runs. The command line, an embedded member and the simulator all
 /// start a member through it.
 ///
@@ -103,7 +101,7 @@ public final class Supervisor {
     /// Each request to a bucket costs money.
     private static final int WAITS_PER_BACKUP_READ = 8;
 
-    private final Machine machine;
+    private final Platform platform;
     private final Scheduler clock;
     private final CompletableFuture<Exception> end = new CompletableFuture<>();
     private final Queue<JoinResponse> callers = new ConcurrentLinkedQueue<>();
@@ -112,7 +110,7 @@ public final class Supervisor {
     private volatile @Nullable Attempt attempt;
 
     /// What a member runs on. Only the supervisor's steps call it, and they may block.
-    public interface Machine {
+    public interface Platform {
         /// Whom the data directory belongs to; null if it is empty.
         @Nullable Identity owner() throws Exception;
 
@@ -155,7 +153,7 @@ public final class Supervisor {
         /// Starts the member with its ports. It owns the log and the snapshots from here on.
         ///
         /// @param initialMembers empty unless it bootstraps their cluster
-        Member start(
+        Kernel start(
                 Identity identity, SortedMap<MemberId, Address> initialMembers, MemberStores stores)
                 throws Exception;
 
@@ -177,8 +175,8 @@ public final class Supervisor {
         }
     }
 
-    public Supervisor(Machine machine, Scheduler clock) {
-        this.machine = machine;
+    public Supervisor(Platform platform, Scheduler clock) {
+        this.platform = platform;
         this.clock = clock;
     }
 
@@ -194,7 +192,7 @@ public final class Supervisor {
     }
 
     /// Completes with the cause if the member cannot start, or has been stopped permanently. The
-    /// caller then releases the machine.
+    /// caller then releases the platform.
     public CompletableFuture<Exception> end() {
         return end.copy();
     }
@@ -288,14 +286,14 @@ public final class Supervisor {
 
     /// One pass from the state of the directory to the end of the member that it starts.
     private final class Attempt {
-        private final @Nullable Identity owner = machine.owner();
-        private final Intent intent = machine.intent(owner);
+        private final @Nullable Identity owner = platform.owner();
+        private final Intent intent = platform.intent(owner);
         private final Map<List<Long>, JoinResponse> earlier = new LinkedHashMap<>();
 
         private volatile Holdings holdings = new Empty();
         private final Semaphore logReads = new Semaphore(LOG_READS_MAX);
         private final Semaphore ticketChecks = new Semaphore(LOG_READS_MAX);
-        private final Tickets tickets = new Tickets(machine.random());
+        private final Tickets tickets = new Tickets(platform.random());
         private final Set<Long> reported = new HashSet<>();
         private volatile @Nullable Opened opened;
         private volatile @Nullable Started member;
@@ -332,7 +330,7 @@ public final class Supervisor {
         }
 
         private Opened open(Identity identity) throws Exception {
-            var directory = new Opened(machine.open(identity), intent.address());
+            var directory = new Opened(platform.open(identity), intent.address());
             opened = directory;
             holdings = directory.read(identity);
             return directory;
@@ -347,7 +345,7 @@ public final class Supervisor {
         private void listen() throws Exception {
             if (!isListening) {
                 isListening = true;
-                machine.listen();
+                platform.listen();
             }
         }
 
@@ -395,11 +393,11 @@ public final class Supervisor {
                 case Ask ask -> ask(ask);
                 case Start start -> run(start);
                 case Restore(var identity) -> {
-                    machine.restore(identity);
+                    platform.restore(identity);
                     stopThen(Supervisor.this::start);
                 }
                 case Force _ -> {
-                    var cluster = requireNonNull(opened).force(intent, stopped(), machine);
+                    var cluster = requireNonNull(opened).force(intent, stopped(), platform);
                     holdings = requireNonNull(opened).read(cluster);
                     decide(Survey.NONE);
                 }
@@ -412,7 +410,7 @@ public final class Supervisor {
                     LOG.info("discarding the restored data, and joining instead: {}", reason);
                     closeStores();
                     stopThen(() -> {
-                        machine.discard();
+                        platform.discard();
                         start();
                     });
                 }
@@ -451,7 +449,7 @@ public final class Supervisor {
         private Holdings.Backups readBackups() throws Exception {
             try {
                 return new Holdings.Backups(
-                        Archive.namedLike(intent.cluster(), machine.backupTimelines()), "");
+                        TimelineNames.namedLike(intent.cluster(), platform.backupTimelines()), "");
             } catch (IOException failure) {
                 return new Holdings.Backups(List.of(), String.valueOf(failure.getMessage()));
             }
@@ -522,13 +520,14 @@ public final class Supervisor {
                                     && Survey.leads(response)
                                     && response.getCluster() == stopped().identity().cluster();
             Consumer<Survey> next = survey -> step(this, () -> decide(survey));
-            endIfFails(Survey.take(machine.network(), ask, clock, nanosMax, suffices, next));
+            endIfFails(Survey.take(platform.network(), ask, clock, nanosMax, suffices, next));
         }
 
         /// Waits for all responses.
         private void survey(Ask ask, Consumer<Survey> next) throws Exception {
             endIfFails(
-                    Survey.take(machine.network(), ask, clock, SURVEY_NANOS_MAX, _ -> false, next));
+                    Survey.take(
+                            platform.network(), ask, clock, SURVEY_NANOS_MAX, _ -> false, next));
         }
 
         private void pause(Wait wait) throws Exception {
@@ -542,7 +541,7 @@ public final class Supervisor {
             }
             listen();
             if (waits == ATTEMPTS_PER_LOG_LINE) {
-                machine.explainWaiting();
+                platform.explainWaiting();
             }
             decideAfter(Math.min((1 + waits / 20) * RETRY_NANOS_MIN, RETRY_NANOS_MAX));
         }
@@ -584,13 +583,12 @@ public final class Supervisor {
                 askedTerm = files.committed().term();
                 ask(greeting, true);
             }
-            var running = machine.start(identity, start.initialMembers(), stores);
+            var running = platform.start(identity, start.initialMembers(), stores);
             log.follow(running.node()::state);
             var started =
                     new Started(
                             identity,
                             running,
-                            running.joinRequests(() -> permitGrowth(identity)),
                             log,
                             stores.snapshots(),
                             files,
@@ -623,7 +621,7 @@ public final class Supervisor {
             var version = running == null ? 0 : running.member.store().version();
             try {
                 if (version > recordedVersion) {
-                    machine.raiseVersion(version);
+                    platform.raiseVersion(version);
                     recordedVersion = version;
                 }
             } catch (IOException failure) {
@@ -734,7 +732,7 @@ public final class Supervisor {
             var node = requireNonNull(member).member.node();
             stopThen(() -> {
                 if (isReplaced || NotAMember.hasNoData(node.state())) {
-                    machine.discard();
+                    platform.discard();
                 }
                 start();
             });
@@ -742,7 +740,7 @@ public final class Supervisor {
 
         private void stopThen(Step next) {
             attempt = null;
-            endIfFails(machine.stop().thenRunAsync(() -> step(null, next), clock));
+            endIfFails(platform.stop().thenRunAsync(() -> step(null, next), clock));
         }
 
         /// Fails while this sole voter would found a second cluster after the loss of its disk, and
@@ -827,7 +825,7 @@ public final class Supervisor {
                     other -> Tickets.isHeldBy(read.getTicket(), other, read.getCluster());
             endIfFails(
                     Survey.take(
-                            machine.network(),
+                            platform.network(),
                             new Ask(addresses, JoinRequest.getDefaultInstance()),
                             clock,
                             SURVEY_NANOS_MAX,
@@ -855,7 +853,11 @@ public final class Supervisor {
                                         : !hasLeader(running.member.node().state()));
                 return repair == null || !serves ? null : lend(request, repair);
             } else if (request.getAction() != Action.DESCRIBE) {
-                return running == null ? null : running.joins.serve(request, caller);
+                return running == null
+                        ? null
+                        : running.member
+                                .joins()
+                                .serve(request, caller, () -> permitGrowth(running.identity));
             } else if (running != null) {
                 var description = running.describe(request.getCaller().getMemberId());
                 var state = running.member.node().state();
@@ -888,8 +890,7 @@ public final class Supervisor {
 
     private record Started(
             Identity identity,
-            Member member,
-            JoinRequests joins,
+            Kernel member,
             GuardedLog log,
             SnapshotStore snapshots,
             RecoveryFiles files,
@@ -919,7 +920,7 @@ public final class Supervisor {
             state.membership()
                     .addresses()
                     .forEach((id, address) -> {
-                        var urls = member.attributesOf(id).peerUrls();
+                        var urls = member.publication().attributesOf(id).peerUrls();
                         if (!urls.isEmpty() && !id.equals(identity.member())) {
                             all.put(address, urls);
                         }
@@ -937,7 +938,7 @@ public final class Supervisor {
             var leader = NotAMember.isRemoved(state) ? null : state.leader();
             var committed = state.committed();
             var description =
-                    joins.list(state.membership()).toBuilder()
+                    member.joins().list(state.membership()).toBuilder()
                             .mergeFrom(log.history(identity, state))
                             .setLeaderId(leader == null ? 0 : leader.value())
                             .setIsForming(

@@ -2,25 +2,40 @@ package io.balsa.server.kernel.member;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
-import io.balsa.server.kernel.autopilot.Autopilot;
+import io.balsa.raft.node.member.Node;
 import io.balsa.server.kernel.request.FailureCauses;
+import io.balsa.server.kernel.runtime.Scheduler;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 
-/// Shuts a [Member] down, in this order:
+/// Shuts a member down, in this order:
 ///
 /// 1. It transfers leadership, while requests are still forwarded to the next leader.
 /// 2. It ends its streams, so that clients move to other members and the ports can drain.
 /// 3. The ports close, while the node can still complete the requests in flight.
-/// 4. If it still leads, it uploads the last changes to the backup.
+/// 4. Features finish their work, as a leader uploads the last changes to the backup.
 /// 5. The node stops, and then its runtime and whatever else it ran on.
-public record GracefulShutdown(Member member, Autopilot autopilot, ShutdownSteps shell) {
-    private static final Logger LOG = LoggerFactory.getLogger(Member.class);
+public final class GracefulShutdown {
+    private static final Logger LOG = LoggerFactory.getLogger(GracefulShutdown.class);
+
+    private final Node<?> node;
+    private final Runnable endStreams;
+    private final Runnable stop;
+    private final long transferNanos;
+    private final Scheduler scheduler;
+    private final List<Supplier<CompletableFuture<?>>> lastSteps = new CopyOnWriteArrayList<>();
+    private volatile Supplier<@Nullable MemberId> successors = () -> null;
 
     /// The steps of a shutdown that belong to the owner of the member's ports and threads.
     ///
@@ -38,22 +53,50 @@ public record GracefulShutdown(Member member, Autopilot autopilot, ShutdownSteps
         void releaseResources();
     }
 
+    /// @param endStreams reports the member as not ready, and ends its watches and lock waits
+    /// @param stop stops the node, and the services that have threads of their own
     /// @param transferNanos how long to wait for a leadership transfer; 0 for no transfer
-    void start(long transferNanos) {
-        shell.await(transferLeadership(transferNanos), this::drain);
+    public GracefulShutdown(
+            Node<?> node,
+            Runnable endStreams,
+            Runnable stop,
+            long transferNanos,
+            Scheduler scheduler) {
+        this.node = node;
+        this.endStreams = endStreams;
+        this.stop = stop;
+        this.transferNanos = transferNanos;
+        this.scheduler = scheduler;
+    }
+
+    /// @param choice returns the next leader, or null to let the longest log decide
+    public void chooseSuccessorWith(Supplier<@Nullable MemberId> choice) {
+        successors = choice;
+    }
+
+    /// Runs `step` after the ports have closed, and before the node stops. It must have a timeout,
+    /// and never complete exceptionally.
+    public void beforeStop(Supplier<CompletableFuture<?>> step) {
+        lastSteps.add(step);
+    }
+
+    /// @param transfersLeadership false when the whole cluster shuts down
+    public void start(boolean transfersLeadership, ShutdownSteps shell) {
+        shell.await(
+                transferLeadership(transfersLeadership ? transferNanos : 0), () -> drain(shell));
     }
 
     /// Spares the cluster an election timeout. Completes when the transfer has succeeded, failed or
     /// timed out, or at once if there is nothing to do.
     private CompletableFuture<?> transferLeadership(long timeoutNanos) {
-        var node = member.node();
+
         var state = node.state();
         var isNeeded =
                 state.role() instanceof Role.Leader && state.membership().voters().size() > 1;
         if (timeoutNanos == 0 || !isNeeded || node.termination().isDone()) {
             return completedFuture(true);
         }
-        var successor = autopilot.successor();
+        var successor = successors.get();
         var transfer =
                 successor == null
                         ? node.membership().transferLeadershipIfLeader()
@@ -62,25 +105,33 @@ public record GracefulShutdown(Member member, Autopilot autopilot, ShutdownSteps
                 transfer.handle((_, failure) ->
                         Optional.ofNullable(failure)
                                 .map(cause -> "failed: " + FailureCauses.of(cause).getMessage()));
-        var scheduler = member.environment().runtime().scheduler();
+
         return scheduler
                 .completeOnTimeout(problem, Optional.of("did not complete in time"), timeoutNanos)
                 .thenAccept(
                         found -> found.ifPresent(why -> LOG.info("leadership transfer {}", why)));
     }
 
-    private void drain() {
-        member.endStreams();
-        var backup = member.backups();
-        shell.closePorts(
-                backup == null ? this::stop : () -> shell.await(backup.flush(), this::stop));
+    private void drain(ShutdownSteps shell) {
+        endStreams.run();
+        shell.closePorts(() -> finish(lastSteps.iterator(), shell));
     }
 
-    private void stop() {
+    private void finish(Iterator<Supplier<CompletableFuture<?>>> steps, ShutdownSteps shell) {
+        if (steps.hasNext()) {
+            shell.await(steps.next().get(), () -> finish(steps, shell));
+            return;
+        }
         try {
-            member.close();
+            stopNow();
         } finally {
             shell.releaseResources();
         }
+    }
+
+    /// Stops the node without these steps. Pending requests fail.
+    public void stopNow() {
+        endStreams.run();
+        stop.run();
     }
 }

@@ -1,4 +1,4 @@
-/// Starts the services of a member in order, and stops them.
+/// The services of one running member, and how they stop. Start with [Kernel].
 @NullMarked
 package io.balsa.server.kernel.member;
 

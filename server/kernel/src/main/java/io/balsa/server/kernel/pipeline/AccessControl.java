@@ -29,6 +29,7 @@ import java.net.SocketAddress;
 ///
 /// @param recovered this member's ballot at startup
 public record AccessControl(
+        Endpoints endpoints,
         ReplicatedStore store,
         Authenticator authenticator,
         AdminPolicy adminPolicy,
@@ -120,9 +121,14 @@ public record AccessControl(
     @Override
     public Classification classify(String endpoint, CallerCredentials credentials) {
         var owner = owner(identify(credentials), credentials.address());
-        var reserve = Endpoints.isRenewal(endpoint) ? Reserve.RENEWAL : Reserve.NONE;
+        var reserve = endpoints.isRenewal(endpoint) ? Reserve.RENEWAL : Reserve.NONE;
         return owner.equals(Principal.ANONYMOUS)
                 ? new Classification(Requester.network(credentials.address()), false, reserve)
                 : new Classification(owner, true, reserve);
+    }
+
+    @Override
+    public boolean needsStore(String endpoint) {
+        return endpoints.needsStore(endpoint);
     }
 }

@@ -11,9 +11,7 @@ import java.util.stream.Collectors;
 /// The requirements of every RPC and route. A member fails to start if it serves one that is
 /// missing here.
 ///
-/// The routes under `/v3` only translate: each request calls an RPC, whose row applies. `/state`
-/// includes key-values only for a caller that may read all of them. `CollectWithPassword` verifies
-/// the password of a user with the role `root` itself.
+/// The routes under `/v3` only translate: each request calls an RPC, whose row applies.
 public final class Endpoints {
     /// The columns are those of [EndpointRules].
     private static final String TABLE =
@@ -84,8 +82,6 @@ public final class Endpoints {
             balsa.v1.AdminService/Transfer              ADMIN      LATEST  ADMINISTRATION  CHANGE
             balsa.v1.AdminService/RotateTokenKey        ADMIN      LATEST  ADMINISTRATION  CHANGE
             balsa.v1.AdminService/Snapshot              ADMIN      LOCAL   ADMINISTRATION  CHANGE
-            balsa.v1.DebugService/Collect               DIAGNOSIS  RECENT  WAITING         CHANGE
-            balsa.v1.DebugService/CollectWithPassword   LOGIN      RECENT  WAITING         CHANGE
             grpc.health.v1.Health/Check                 PUBLIC     LOCAL   PROBE           NONE
             grpc.health.v1.Health/Watch                 PUBLIC     LOCAL   PROBE           NONE
             grpc.reflection.v1.ServerReflection/ServerReflectionInfo  PUBLIC  LOCAL  READ  NONE
@@ -106,40 +102,26 @@ public final class Endpoints {
             GET /metrics/recent                         PUBLIC     LOCAL   MONITORING      NONE
             GET /metrics/snapshot                       PUBLIC     LOCAL   MONITORING      NONE
             GET /openapi.json                           PUBLIC     LOCAL   MONITORING      NONE
-            GET /                                       PUBLIC     LOCAL   MONITORING      NONE
-            GET /console                                PUBLIC     LOCAL   MONITORING      NONE
-            GET /console/{+file}                        PUBLIC     LOCAL   MONITORING      NONE
-            POST /console/toml                          USER       LOCAL   RANGE           NONE
-            GET /state                                  PUBLIC     LOCAL   RANGE           READ
             GET /audit                                  ROOT       LATEST  ADMINISTRATION  NONE
             GET /leases                                 USER       LOCAL   RANGE           READ
             GET /kv/{key}                               USER       LOCAL   READ            READ
             POST /kv/{key}                              USER       LOCAL   WRITE           CHANGE
             DELETE /kv/{key}                            USER       LOCAL   WRITE           CHANGE
-            POST /kv/write                              USER       LOCAL   WRITE           CHANGE
-            POST /write                                 USER       LOCAL   WRITE           CHANGE
-            POST /kv/read                               USER       LOCAL   READ            READ
-            POST /read                                  USER       LOCAL   READ            READ
-            POST /consistent_read                       USER       LOCAL   READ            READ
-            POST /linearizable_read                     USER       LOCAL   READ            READ
-            POST /follower_read                         USER       LOCAL   READ            READ
             POST /storage/sizes                         USER       LOCAL   RANGE           READ
             POST /storage/search                        USER       LOCAL   RANGE           READ
-            POST /init                                  BOOTSTRAP  LOCAL   ADMINISTRATION  CHANGE
-            POST /admin/init                            BOOTSTRAP  LOCAL   ADMINISTRATION  CHANGE
-            POST /add-learner                           ADMIN      LATEST  ADMINISTRATION  CHANGE
-            POST /admin/add-learner                     ADMIN      LATEST  ADMINISTRATION  CHANGE
-            POST /change-membership                     ADMIN      LATEST  ADMINISTRATION  CHANGE
-            POST /admin/change-membership               ADMIN      LATEST  ADMINISTRATION  CHANGE
-            GET /admin/metrics                          BOOTSTRAP  LOCAL   MONITORING      READ
             """;
 
-    private static final Map<String, EndpointRules> BY_NAME =
-            TABLE.lines()
-                    .map(Endpoints::parse)
-                    .collect(Collectors.toUnmodifiableMap(EndpointRules::name, row -> row));
+    private final Map<String, EndpointRules> byName;
 
-    private Endpoints() {}
+    /// @param more the rows that features add, in the format of the table above
+    /// @throws IllegalStateException if an endpoint has two rows
+    public Endpoints(String more) {
+        byName =
+                (TABLE + more)
+                        .lines()
+                        .map(Endpoints::parse)
+                        .collect(Collectors.toUnmodifiableMap(EndpointRules::name, row -> row));
+    }
 
     private static EndpointRules parse(String row) {
         var columns = row.split(" {2,}", -1);
@@ -152,15 +134,15 @@ public final class Endpoints {
     }
 
     /// The names of all endpoints, sorted.
-    public static List<String> names() {
-        return BY_NAME.keySet().stream().sorted().toList();
+    public List<String> names() {
+        return byName.keySet().stream().sorted().toList();
     }
 
     /// The row of an endpoint.
     ///
     /// @throws IllegalStateException if there is none
-    public static EndpointRules named(String name) {
-        var endpoint = BY_NAME.get(name);
+    public EndpointRules named(String name) {
+        var endpoint = byName.get(name);
         if (endpoint == null) {
             throw new IllegalStateException(
                     name + " does not declare who may call it: add it to Endpoints");
@@ -171,7 +153,7 @@ public final class Endpoints {
     /// Whether a call is a health check.
     ///
     /// @param call the full name of a gRPC method, or an HTTP method and an actual path
-    public static boolean isProbe(String call) {
+    public boolean isProbe(String call) {
         return work(call) == WorkClass.PROBE
                 || call.startsWith("GET /livez/")
                 || call.startsWith("GET /readyz/");
@@ -180,21 +162,21 @@ public final class Endpoints {
     /// Whether a call may be one that a member refuses while it has stepped aside.
     ///
     /// @param call see [#isProbe]
-    public static boolean needsStore(String call) {
-        var endpoint = BY_NAME.get(call);
+    public boolean needsStore(String call) {
+        var endpoint = byName.get(call);
         return endpoint == null ? !isProbe(call) : endpoint.needsStore();
     }
 
     /// Whether a call renews leases.
     ///
     /// @param call see [#isProbe]
-    static boolean isRenewal(String call) {
+    boolean isRenewal(String call) {
         return work(call) == WorkClass.RENEWAL
                 || (call.startsWith("POST /v3") && call.endsWith("/lease/keepalive"));
     }
 
-    private static @Nullable WorkClass work(String call) {
-        var endpoint = BY_NAME.get(call);
+    private @Nullable WorkClass work(String call) {
+        var endpoint = byName.get(call);
         return endpoint == null ? null : endpoint.work();
     }
 }

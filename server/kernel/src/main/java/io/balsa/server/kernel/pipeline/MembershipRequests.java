@@ -6,7 +6,6 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.server.kernel.auth.RootPassword;
-import io.balsa.server.kernel.backup.archive.Archive;
 import io.balsa.server.kernel.membership.ClusterAdmin;
 import io.balsa.server.kernel.membership.ClusterAdmin.ClusterChange;
 import io.balsa.server.kernel.request.RequestFailure;
@@ -14,26 +13,42 @@ import io.balsa.wire.v1.Reason;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /// Creates the requests that change the cluster's membership or leader, for all APIs.
-///
-/// @param isJoining whether this member is configured to join an existing cluster (`cluster.join`)
-/// @param rootPassword who may bootstrap a cluster; null if the admin policy decides that
-/// @param hasListened completes once the peers of any cluster that this member belongs to have had
-///   time to contact it after startup
-/// @param backups the destination of the continuous backup; null if there is none
-/// @param cluster the id that a new cluster would have
-public record MembershipRequests(
-        ClusterAdmin admin,
-        boolean isJoining,
-        @Nullable RootPassword rootPassword,
-        CompletableFuture<?> hasListened,
-        @Nullable Archive backups,
-        long cluster) {
+public final class MembershipRequests {
+    private final ClusterAdmin admin;
+    private final boolean isJoining;
+    private final @Nullable RootPassword rootPassword;
+    private final CompletableFuture<?> hasListened;
+    private volatile Function<Call, CompletableFuture<?>> bootstrapCheck =
+            _ -> completedFuture(true);
+
+    /// @param isJoining whether this member is configured to join an existing cluster
+    /// @param rootPassword who may bootstrap a cluster; null if the admin policy decides that
+    /// @param hasListened completes once the peers of any cluster that this member belongs to have
+    ///   had time to contact it after startup
+    public MembershipRequests(
+            ClusterAdmin admin,
+            boolean isJoining,
+            @Nullable RootPassword rootPassword,
+            CompletableFuture<?> hasListened) {
+        this.admin = admin;
+        this.isJoining = isJoining;
+        this.rootPassword = rootPassword;
+        this.hasListened = hasListened;
+    }
+
+    public ClusterAdmin admin() {
+        return admin;
+    }
+
+    /// Makes a bootstrap wait for `check`, which fails if a cluster has existed here before.
+    public void checkBootstrapsWith(Function<Call, CompletableFuture<?>> check) {
+        bootstrapCheck = check;
+    }
 
     /// The result is the new membership.
     public Request<MembershipEntry> request(ClusterChange.Conditional change) {
@@ -59,7 +74,7 @@ public record MembershipRequests(
                             return admin.state().lastEntry().index() == 0
                                     ? authorize(call)
                                             .thenCompose(_ -> hasListened)
-                                            .thenCompose(_ -> requireNoBackup(call))
+                                            .thenCompose(_ -> bootstrapCheck.apply(call))
                                             .thenCompose(
                                                     _ -> bootstrapUnlessContacted(call, voters))
                                     : admin.bootstrap(voters);
@@ -83,33 +98,6 @@ public record MembershipRequests(
                                                 "this operation requires the password in"
                                                         + " auth.root_password_file: send"
                                                         + " \"Authorization: Bearer PASSWORD\"")));
-    }
-
-    /// If all disks are lost, only the backup shows that there was a cluster.
-    private CompletableFuture<Boolean> requireNoBackup(Call call) {
-        if (backups == null) {
-            return completedFuture(true);
-        }
-        return call.compute(() -> {
-            List<String> timelines;
-            try {
-                timelines = Archive.namedLike(cluster, backups.timelineNames());
-            } catch (IOException failure) {
-                throw RequestFailure.rejected(
-                        Reason.CHANGE_REJECTED,
-                        "backup.url cannot be read (%s), and may hold the backup of a lost cluster"
-                                .formatted(failure.getMessage()));
-            }
-            if (!timelines.isEmpty()) {
-                throw RequestFailure.rejected(
-                        Reason.CHANGE_REJECTED,
-                        ("backup.url holds the backup of a cluster with this name, in %s. Restore"
-                                        + " it with 'balsa restore', or set a new backup.url or"
-                                        + " cluster.name")
-                                .formatted(timelines));
-            }
-            return true;
-        });
     }
 
     private CompletableFuture<MembershipEntry> bootstrapUnlessContacted(

@@ -357,11 +357,15 @@ public final class Pipeline {
         return runtime;
     }
 
+    public Endpoints endpoints() {
+        return access.endpoints();
+    }
+
     public AccessControl access() {
         return access;
     }
 
-    AdmissionController admission() {
+    public AdmissionController admission() {
         return admission;
     }
 }

@@ -39,5 +39,10 @@ public interface RequestMemory {
         /// @param endpoint the full name of a gRPC method, or an HTTP method and the actual path,
         ///   such as `GET /kv/a`
         Classification classify(String endpoint, CallerCredentials credentials);
+
+        /// Whether a member that has stepped aside refuses calls of this endpoint.
+        default boolean needsStore(String endpoint) {
+            return true;
+        }
     }
 }

@@ -9,7 +9,6 @@ import io.balsa.kv.store.files.Pin;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.model.EntryId;
-import io.balsa.server.kernel.backup.BackupCheck.PacedScan;
 import io.balsa.server.kernel.pipeline.AuditEvent;
 import io.balsa.server.kernel.pipeline.Call;
 import io.balsa.server.kernel.pipeline.Request;

@@ -23,7 +23,7 @@ public final class AutomaticCompaction {
 
     private final ReplicatedStore store;
     private final Supplier<Retention> retention;
-    private final LongSupplier backedUp;
+    private volatile LongSupplier dispensable = () -> Long.MAX_VALUE;
     private final CompactionPolicy policy;
     private final Scheduler clock;
 
@@ -51,12 +51,10 @@ public final class AutomaticCompaction {
             ReplicatedStore store,
             TimeMarker time,
             Supplier<Retention> retention,
-            LongSupplier backedUp,
             long revisionPeriodNanos,
             Scheduler clock) {
         this.store = store;
         this.retention = retention;
-        this.backedUp = backedUp;
         this.policy =
                 new CompactionPolicy(
                         revisionPeriodNanos,
@@ -67,19 +65,22 @@ public final class AutomaticCompaction {
 
     /// Starts the periodic check, which runs until the scheduler shuts down.
     ///
-    /// @param backedUp the last revision that the quota may cost: the backup needs later ones
     /// @param revisionPeriodNanos how often the retention by revisions is enforced
-    public static void start(
+    public static AutomaticCompaction start(
             ReplicatedStore store,
             TimeMarker time,
             Supplier<Retention> retention,
-            LongSupplier backedUp,
             long revisionPeriodNanos,
             Scheduler clock) {
         var compaction =
-                new AutomaticCompaction(
-                        store, time, retention, backedUp, revisionPeriodNanos, clock);
+                new AutomaticCompaction(store, time, retention, revisionPeriodNanos, clock);
         clock.repeatUnlessBusy(compaction::poll, PERIOD_NANOS);
+        return compaction;
+    }
+
+    /// Keeps the history after `revision` even if the quota is near, as a backup needs it.
+    public void keepAfter(LongSupplier revision) {
+        dispensable = revision;
     }
 
     /// Skips the measurement if nothing was applied since the last one.
@@ -107,7 +108,7 @@ public final class AutomaticCompaction {
         var isLeader = state.member().equals(state.leader());
         var target = policy.target(retention.get(), keyStats, clock.nanoTime());
         if (retention.get().fitsQuota() && quotaTarget > 0) {
-            target = Math.min(quotaTarget, backedUp.getAsLong());
+            target = Math.min(quotaTarget, dispensable.getAsLong());
         }
         return isLeader && !store.isFrozen() && target > Math.max(keyStats.compacted(), 0)
                 ? store.executeAsCluster(new Command.Compact(target))

@@ -85,6 +85,7 @@ public final class ReplicatedStore {
     private final KvStore store;
     private final RequestDeadlines deadlines;
     private volatile Options options;
+    private volatile WriteTracer tracer = WriteTracer.NOTHING;
     private final CatchUp catchUp;
 
     /// How requests are executed.
@@ -92,8 +93,7 @@ public final class ReplicatedStore {
     /// @param limits of the work that one request may cause
     /// @param linearizable how clients' linearizable reads are served: by a quorum or by a lease
     /// @param quota this member's own, until it has been replicated
-    public record Options(
-            WorkLimits limits, Consistency linearizable, WriteTracer tracer, Quota quota) {}
+    public record Options(WorkLimits limits, Consistency linearizable, Quota quota) {}
 
     /// The store of a member that has just started.
     public ReplicatedStore(
@@ -165,7 +165,7 @@ public final class ReplicatedStore {
 
     private CompletableFuture<StoreResult> submit(
             CallerContext caller, Command command, Kind kind, boolean isRetry) {
-        var trace = command instanceof Execute ? options.tracer.begin() : null;
+        var trace = command instanceof Execute ? tracer.begin() : null;
         var plain = CommandFormat.encode(new OnBehalfOf(caller.principal(), command));
         var bytes = trace == null ? plain : CommandFormat.withTrace(plain, trace.context());
         Supplier<CompletableFuture<Applied<LazyResult>>> attempt =
@@ -438,7 +438,7 @@ public final class ReplicatedStore {
     /// still apply it alike.
     public void reload(WorkLimits limits, Quota quota) {
         var before = options;
-        options = new Options(limits, before.linearizable, before.tracer, quota);
+        options = new Options(limits, before.linearizable, quota);
     }
 
     /// Completes when this member has applied everything that was committed before this call.
@@ -495,6 +495,11 @@ public final class ReplicatedStore {
         return store.counters();
     }
 
+    /// The requests that wait for the Raft node.
+    public int requestsInFlight() {
+        return deadlines.inFlight();
+    }
+
     /// How the requests of this member have fared since startup.
     public RequestDeadlines.Statistics requestStatistics() {
         return deadlines.statistics();
@@ -505,8 +510,13 @@ public final class ReplicatedStore {
         store.listenToCommands(listener);
     }
 
+    /// Traces the writes from now on.
+    public void traceWith(WriteTracer other) {
+        tracer = other;
+    }
+
     public WriteTracer tracer() {
-        return options.tracer;
+        return tracer;
     }
 
     /// The users and roles that this member has applied.

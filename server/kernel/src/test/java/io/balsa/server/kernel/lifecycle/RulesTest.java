@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.net.Identity;
-import io.balsa.server.kernel.autopilot.Autopilot.AutopilotSettings;
 import io.balsa.server.kernel.lifecycle.Rules.Decision.Ask;
 import io.balsa.server.kernel.lifecycle.Rules.Decision.Refuse;
 import io.balsa.server.kernel.lifecycle.Rules.Decision.Start;
 import io.balsa.server.kernel.membership.Address;
+import io.balsa.server.kernel.membership.Automation;
 import io.balsa.wire.v1.JoinRequest.Action;
 import io.balsa.wire.v1.JoinResponse;
 
@@ -102,8 +102,7 @@ class RulesTest {
         var own = Address.parse("127.0.0.1:1");
         var way = new Intent.Discovery(List.of(own), 1, 0, "", true, true);
         var next = Intent.restoredCluster(0, "saved.db", random);
-        var autopilot = new AutopilotSettings(false, 0, 0, 0);
-        var intent = new Intent("a", own, null, 0, next, way, false, true, autopilot, 1);
+        var intent = new Intent("a", own, null, 0, next, way, false, true, Automation.NONE, 1);
         var timeline = "%016x-0".formatted(Intent.restoredCluster(0, earlierSource, random));
         var disk = new Holdings.Empty(new Holdings.Backups(List.of(timeline), ""));
 
@@ -112,7 +111,7 @@ class RulesTest {
     }
 
     private static Intent intent(String own, Intent.Way way) {
-        var autopilot = new AutopilotSettings(false, 0, 0, 0);
-        return new Intent("a", Address.parse(own), null, 0, 0, way, false, true, autopilot, 1);
+        return new Intent(
+                "a", Address.parse(own), null, 0, 0, way, false, true, Automation.NONE, 1);
     }
 }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.server.kernel.autopilot.Autopilot.AutopilotSettings;
-import io.balsa.server.kernel.lifecycle.Supervisor.Machine;
 import io.balsa.server.kernel.lifecycle.Supervisor.PeerNetwork;
+import io.balsa.server.kernel.lifecycle.Supervisor.Platform;
 import io.balsa.server.kernel.membership.Address;
+import io.balsa.server.kernel.membership.Automation;
 import io.balsa.server.kernel.runtime.ManualScheduler;
 
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,7 @@ class SupervisorTest {
                     new Intent.Joining(List.of(Address.parse("a:1")), false),
                     false,
                     true,
-                    new AutopilotSettings(false, 0, 0, 0),
+                    Automation.NONE,
                     1);
 
     private final ManualScheduler clock = new ManualScheduler();
@@ -41,11 +41,11 @@ class SupervisorTest {
             new AtomicReference<>((_, _) -> completedFuture(new TreeMap<>()));
 
     /// Has an empty directory.
-    private Machine machine() {
-        return (Machine)
+    private Platform platform() {
+        return (Platform)
                 Proxy.newProxyInstance(
-                        Machine.class.getClassLoader(),
-                        new Class<?>[] {Machine.class},
+                        Platform.class.getClassLoader(),
+                        new Class<?>[] {Platform.class},
                         (_, method, _) ->
                                 switch (method.getName()) {
                                     case "intent" -> JOINS;
@@ -58,7 +58,7 @@ class SupervisorTest {
     @Test
     void endsIfItCannotReadASurvey() {
         network.set((_, _) -> completedFuture(new TreeMap<>(Map.of("a:1", completedFuture(null)))));
-        var supervisor = new Supervisor(machine(), clock);
+        var supervisor = new Supervisor(platform(), clock);
 
         supervisor.start();
         clock.advance(Duration.ofSeconds(1));
@@ -69,7 +69,7 @@ class SupervisorTest {
     @Test
     void endsIfALaterStepThrowsAnError() {
         var error = new NoClassDefFoundError();
-        var supervisor = new Supervisor(machine(), clock);
+        var supervisor = new Supervisor(platform(), clock);
         supervisor.start();
         clock.advance(Duration.ofSeconds(1));
 

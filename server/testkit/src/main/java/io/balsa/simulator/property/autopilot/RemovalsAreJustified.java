@@ -2,7 +2,7 @@ package io.balsa.simulator.property.autopilot;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.server.kernel.autopilot.Autopilot.AutopilotSettings;
+import io.balsa.server.features.autopilot.Autopilot.AutopilotSettings;
 import io.balsa.simulator.property.Property;
 
 /// Members are removed one at a time, and only if they did not respond. A voter is removed only for

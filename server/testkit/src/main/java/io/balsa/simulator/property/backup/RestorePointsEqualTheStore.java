@@ -5,13 +5,13 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.lease.Lease;
-import io.balsa.server.kernel.backup.ContinuousBackup.BackupStatus;
-import io.balsa.server.kernel.backup.archive.BackupReader;
-import io.balsa.server.kernel.backup.archive.BackupReader.RestoreTarget;
-import io.balsa.server.kernel.backup.archive.BackupReader.Span;
-import io.balsa.server.kernel.backup.archive.Branch;
-import io.balsa.server.kernel.backup.archive.RestorePoint;
-import io.balsa.server.kernel.backup.archive.Timeline;
+import io.balsa.server.features.backup.ContinuousBackup.BackupStatus;
+import io.balsa.server.features.backup.archive.BackupReader;
+import io.balsa.server.features.backup.archive.BackupReader.Span;
+import io.balsa.server.features.backup.archive.Branch;
+import io.balsa.server.features.backup.archive.RestorePoint;
+import io.balsa.server.features.backup.archive.Timeline;
+import io.balsa.server.kernel.restore.RestoreTarget;
 import io.balsa.server.kernel.snapshot.SnapshotFile.Progress;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.property.Property;
@@ -79,7 +79,7 @@ public final class RestorePointsEqualTheStore implements Property {
         var backup =
                 leader == null || leader.state().term() < committedTerm
                         ? null
-                        : leader.running().member().backups();
+                        : leader.running().backups();
         return backup == null ? null : backup.status();
     }
 

@@ -80,7 +80,7 @@ public final class HealthChecksAreTruthful implements Property {
         var active = cluster.activeMembers();
         var running = active.stream().map(member -> member.id().value()).sorted().toList();
         for (var member : active) {
-            var verdict = member.running().member().health().verdict();
+            var verdict = member.running().kernel().health().verdict();
             var up =
                     verdict.getMembersList().stream()
                             .filter(each -> each.getState() == ClusterHealth.Member.State.UP)
@@ -97,7 +97,7 @@ public final class HealthChecksAreTruthful implements Property {
     /// so the second one counts.
     public void probeReadiness(SimulatedServer member) {
         var running = member.running();
-        var readiness = running.member().readiness();
+        var readiness = running.kernel().probes().readiness();
         var committed = cluster.ledger().lastIndex();
         running.process()
                 .execute(() ->
@@ -131,7 +131,7 @@ public final class HealthChecksAreTruthful implements Property {
         running.process()
                 .execute(() ->
                         world.whenDone(
-                                running.member().applyProbe().problem(),
+                                running.kernel().probes().apply().problem(),
                                 (problem, _) -> {
                                     if (requireNonNull(problem).isEmpty() && world.now() < end) {
                                         world.fail(

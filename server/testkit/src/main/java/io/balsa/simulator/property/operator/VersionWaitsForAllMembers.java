@@ -34,7 +34,7 @@ public final class VersionWaitsForAllMembers implements Property {
     private void onStart(SimulatedServer member) {
         cluster.world()
                 .whenDone(
-                        member.running().member().failure(),
+                        member.running().kernel().failure(),
                         (cause, _) -> {
                             if (SimulatedServer.isTooOld(cause)) {
                                 onTooOld(member);

@@ -113,7 +113,7 @@ public record Disaster(
     /// All that a member tells its operator.
     static String advice(SimulatedServer member) {
         return member.isUp()
-                ? member.running().member().health().verdict().getProblemsList().toString()
+                ? member.running().kernel().health().verdict().getProblemsList().toString()
                 : member.refusal() + member.reasonForWaiting();
     }
 

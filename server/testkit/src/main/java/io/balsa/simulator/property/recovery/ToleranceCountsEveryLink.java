@@ -19,7 +19,7 @@ public record ToleranceCountsEveryLink(
         cluster.world().runFor(NOTICE_NANOS);
         var leader = cluster.leader();
         if (leader != null && !leader.equals(from) && !leader.equals(to)) {
-            var verdict = leader.running().member().health().verdict();
+            var verdict = leader.running().kernel().health().verdict();
             if (verdict.getFailuresTolerated() >= (cluster.members().size() - 1) / 2) {
                 cluster.world().fail(getClass(), "%s reports %s".formatted(leader, verdict));
             }

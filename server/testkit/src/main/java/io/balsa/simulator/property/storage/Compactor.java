@@ -47,7 +47,7 @@ final class Compactor {
         var index = cluster.ledger().lastIndex();
         for (var member : cluster.activeMembers()) {
             var running = member.running();
-            var node = running.member().node();
+            var node = running.kernel().node();
             var _ =
                     cluster.world()
                             .runUntil(() -> node.state().appliedIndex() >= index, TIMEOUT_NANOS);

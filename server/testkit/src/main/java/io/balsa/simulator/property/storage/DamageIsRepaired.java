@@ -32,7 +32,7 @@ public record DamageIsRepaired(SimulatedCluster cluster) implements Property {
             if (!lost.isEmpty()) {
                 world.fail(getClass(), "%s has given up %s".formatted(member, lost.ranges()));
             }
-            if (member.running().member().upkeep().progress().repairedFiles() > 0) {
+            if (member.running().kernel().upkeep().progress().repairedFiles() > 0) {
                 world.count("storage: a damaged file is replaced");
             }
         }

@@ -24,7 +24,7 @@ public record FilesSurviveCrashes(SimulatedCluster cluster) implements Property 
         var hasMadeRoom = member.disk().hasPower() && hasMadeRoom(member);
         var _ =
                 member.running()
-                        .member()
+                        .kernel()
                         .store()
                         .queryAsCluster(
                                 replica -> replica.upkeep().statistics().damaged(),

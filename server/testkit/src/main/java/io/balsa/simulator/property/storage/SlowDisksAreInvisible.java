@@ -92,7 +92,7 @@ public record SlowDisksAreInvisible(SimulatedCluster cluster, RandomGenerator ra
                                 member.state().disk() == DiskState.WRITABLE
                                         && member.state().log().durableIndex()
                                                 == member.state().lastEntry().index()
-                                        && member.running().member().store().refusal() == null);
+                                        && member.running().kernel().store().refusal() == null);
     }
 
     /// A follower gets no entries until a lost probe or append is sent again.

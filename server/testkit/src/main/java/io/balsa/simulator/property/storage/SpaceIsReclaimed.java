@@ -55,7 +55,7 @@ public record SpaceIsReclaimed(SimulatedCluster cluster) implements Property {
         var store = member.running().replica();
         var files = store.upkeep().statistics();
         var bytesMax = 2 * store.space().sizeBytes() + SPARE_FILES * store.upkeep().fileBytes();
-        if (member.running().member().pinsOfReaders() > 0 || files.pinnedBytes() > 0) {
+        if (member.running().pinsOfReaders() > 0 || files.pinnedBytes() > 0) {
             return "has %d pins, which hold %d bytes".formatted(files.pins(), files.pinnedBytes());
         }
         if (files.bytes() > bytesMax || files.deadBytes() > 0) {

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.stream.Collectors.toCollection;
 
 import io.balsa.raft.model.LogTrust;
+import io.balsa.server.features.autopilot.AutopilotFeature;
 import io.balsa.server.main.config.Settings;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
@@ -51,7 +52,7 @@ public final class AutopilotWorkload implements Workload {
                 new OnlyOneCluster(
                         cluster, fleet.initial(), fleet.hidesDown() ? fleet.twins() : List.of());
         var history = new AutomaticChanges(cluster);
-        var settings = fleet.initial().getFirst().config().autopilot();
+        var settings = AutopilotFeature.configured(fleet.initial().getFirst().config());
         context.checking(new RemovalsAreJustified(history, settings));
         context.checking(new LearnersStabilize(history, settings.stabilizationNanos()));
         context.checking(new NamesAreUnique(history));
@@ -191,7 +192,8 @@ public final class AutopilotWorkload implements Workload {
         if (mayStartSpares() && spares.stream().anyMatch(SimulatedServer::isSwitchedOff)) {
             spares.forEach(SimulatedServer::switchOn);
         } else if (fleet.initial().size() > 2
-                && fleet.initial().getFirst().config().autopilot().removesDeadMembers()
+                && AutopilotFeature.configured(fleet.initial().getFirst().config())
+                        .removesDeadMembers()
                 && canLose(spares)) {
             spares.forEach(spare -> spare.narrate("is scaled down"));
             spares.forEach(SimulatedServer::switchOff);

@@ -55,7 +55,7 @@ public final class ContinuousBackupWorkload implements Workload {
         overrides.put("backup.retention_secs", Integer.toString(retentionSeconds));
         this.checksOften = retentionSeconds <= 3;
         var objectBytes = context.any(List.of(512, 4_096, 65_536));
-        cluster.tune(tuning -> tuning.withBackupObjectBytes(objectBytes));
+        cluster.limitBackupObjects(objectBytes);
     }
 
     @Override

@@ -70,7 +70,7 @@ public final class UpgradeWorkload implements Workload {
         var isFirstContact = new AtomicBoolean(true);
         var _ =
                 member.running()
-                        .member()
+                        .kernel()
                         .node()
                         .watch(state -> {
                             if (state.leader() != null
@@ -185,7 +185,7 @@ public final class UpgradeWorkload implements Workload {
 
     private void useNewFeatureAt(SimulatedServer member, Consumer<Boolean> onEnd) {
         var running = member.running();
-        var version = running.member().requests().version();
+        var version = running.kernel().requests().version();
         running.process()
                 .execute(() ->
                         world.whenDone(

@@ -89,7 +89,7 @@ class EtcdClusterTest {
         var server = servers.getFirst();
         awaitName(server, 3, "member-3");
         members.stop(servers.getLast());
-        members.await(server.running().member().membership().admin().snapshot());
+        members.await(server.running().kernel().membership().admin().snapshot());
 
         members.restart(server);
         members.awaitLeader(server);
@@ -162,7 +162,7 @@ class EtcdClusterTest {
         cluster(server).memberRemove(MemberRemoveRequest.newBuilder().setID(3).build());
 
         members.await(
-                () -> !server.running().member().store().members().containsKey(MemberId.of(3)));
+                () -> !server.running().kernel().store().members().containsKey(MemberId.of(3)));
     }
 
     @Test

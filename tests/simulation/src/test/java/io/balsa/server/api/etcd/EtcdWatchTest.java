@@ -299,7 +299,7 @@ class EtcdWatchTest {
     @Test
     void canBeRetriedAtAMemberThatStopsWithoutALeader() {
         var member = otherCluster.withoutAQuorum();
-        member.running().member().shutDown(true, new PortsStayOpen());
+        member.running().kernel().shutdown().start(true, new PortsStayOpen());
 
         var end = requiringALeader(member).end();
         assertThat(end.getCode()).isEqualTo(Status.Code.UNAVAILABLE);

@@ -18,7 +18,6 @@ import io.balsa.server.StreamReader;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.server.kernel.pipeline.Call;
-import io.balsa.server.kernel.pipeline.Endpoints;
 import io.balsa.server.kernel.request.CallerCredentials;
 import io.balsa.server.kernel.request.RequestMemory;
 import io.balsa.server.kernel.runtime.memory.Ledger;
@@ -26,6 +25,7 @@ import io.balsa.server.kernel.runtime.memory.Ledger.Account;
 import io.balsa.server.kernel.runtime.memory.Ledger.Classification;
 import io.balsa.server.kernel.runtime.memory.Ledger.Classification.Reserve;
 import io.balsa.server.kernel.runtime.memory.MemoryBudget;
+import io.balsa.server.main.FeatureList;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.DeleteRangeRequest;
@@ -113,11 +113,16 @@ class LargeResponsesTest {
                         return connection.budget(account);
                     }
                 };
-        var member = server.running().member();
+        var member = server.running().kernel();
         var transport =
                 new Call.Transport(
                         CallerCredentials.ofHeader(null, null, null), memory, null, true);
-        var call = member.pipeline().open(Endpoints.named("etcdserverpb.KV/Put"), transport);
+        var call =
+                member.pipeline()
+                        .open(
+                                FeatureList.endpoints(FeatureList.all())
+                                        .named("etcdserverpb.KV/Put"),
+                                transport);
         var put =
                 new Operation.Put(
                         Bytes.of(stored.getFirst().getKey().toStringUtf8()), Bytes.EMPTY, true);
@@ -452,7 +457,7 @@ class LargeResponsesTest {
     }
 
     private long pins() {
-        return requireNonNull(server.running().member().budgetsInUse().get("pins"));
+        return requireNonNull(server.running().budgetsInUse().get("pins"));
     }
 
     private static RangeRequest single(int index) {

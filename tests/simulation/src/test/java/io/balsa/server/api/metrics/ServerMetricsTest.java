@@ -36,7 +36,7 @@ class ServerMetricsTest {
     void tracksASingleMember() {
         var server = members.alone(Map.of());
         members.await(() ->
-                server.running().member().store().quotas().values().stream()
+                server.running().kernel().store().quotas().values().stream()
                         .anyMatch(quota -> !quota.equals(Quota.UNKNOWN)));
         var before = server.state().lastEntry().index();
 

@@ -52,7 +52,7 @@ class JwtTokensTest {
     void aTokenOfAnotherIssuerSurvivesEnablingButNotDisabling() throws Exception {
         var server = members.alone(settings(JwtKeys.Method.HS256, PRIVATE_KEY, write(SECRET)));
         root.enable(server);
-        var beforeEnabling = server.running().member().store().auth().revision() - 1;
+        var beforeEnabling = server.running().kernel().store().auth().revision() - 1;
         var token =
                 JWT.create()
                         .withClaim("username", "root")

@@ -16,7 +16,7 @@ import io.balsa.kv.store.model.Bytes;
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;
-import io.balsa.server.kernel.backup.archive.Keyring;
+import io.balsa.server.features.backup.archive.Keyring;
 import io.balsa.simulator.cluster.SimulatedObjectStore.Conditions;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.ClusterGrpc;
@@ -93,7 +93,7 @@ class ClusterHealthTest {
         var _ =
                 servers.getFirst()
                         .running()
-                        .member()
+                        .kernel()
                         .node()
                         .membership()
                         .transferLeadership(next.id());
@@ -326,7 +326,7 @@ class ClusterHealthTest {
             var leader = members.leader(servers);
             assertThat(summary(health(leader)))
                     .isEqualTo(seconds == 20 ? "HEALTHY 1" : "DEGRADED 1, BACKUP_OVERDUE 0");
-            var backups = requireNonNull(leader.running().member().backups());
+            var backups = requireNonNull(leader.running().backups());
             assertThat(requireNonNull(backups.status()).age().toSeconds())
                     .isBetween(seconds - 5L, seconds + 20L);
         }
@@ -388,7 +388,7 @@ class ClusterHealthTest {
 
         servers.getLast()
                 .running()
-                .member()
+                .kernel()
                 .health()
                 .watchCertificates(() -> Map.of("certificate of the peer port", expiry));
 
@@ -431,7 +431,7 @@ class ClusterHealthTest {
         settings.getLast().put("limits.txn_operations_max", "500");
         var servers = members.startAll(settings);
 
-        servers.get(1).running().member().health().describe("9.0.0", Map.of());
+        servers.get(1).running().kernel().health().describe("9.0.0", Map.of());
 
         assertThat(descriptions(healthAfter(3, servers.getFirst())))
                 .satisfiesExactly(

@@ -70,7 +70,7 @@ class QuorumAdviceTest {
     }
 
     private static ClusterHealth verdict(SimulatedServer member) {
-        return member.running().member().health().verdict();
+        return member.running().kernel().health().verdict();
     }
 
     private static String advice(SimulatedServer member) {

@@ -118,7 +118,7 @@ class ClusterJoinTest {
     }
 
     private void awaitNames(SimulatedServer server, int count) {
-        members.await(() -> server.running().member().store().members().size() == count);
+        members.await(() -> server.running().kernel().store().members().size() == count);
     }
 
     private void assertFails(SimulatedServer process, String message) {

@@ -134,7 +134,7 @@ class LeaseOutageTest {
         members.advance(ofMillis(1));
         members.await(() ->
                 servers.stream()
-                        .allMatch(each -> each.running().member().leaderPresence().hasLeader()));
+                        .allMatch(each -> each.running().kernel().probes().leader().hasLeader()));
     }
 
     private Runnable inflict(Outage outage, SimulatedServer victim, Duration duration) {

@@ -106,7 +106,7 @@ final class Deployment {
         put(KEYS / 2, KEYS - 2);
         for (var member : all()) {
             if (member.isUp()) {
-                var trigger = member.running().member().node().trigger();
+                var trigger = member.running().kernel().node().trigger();
                 trigger.purge(members.await(trigger.snapshot()).index());
             }
         }
@@ -157,7 +157,7 @@ final class Deployment {
             var voters = new TreeMap<MemberId, String>();
             initial.forEach(
                     each -> voters.put(each.id(), each.config().node().advertised().toString()));
-            members.await(first.running().member().membership().admin().bootstrap(voters));
+            members.await(first.running().kernel().membership().admin().bootstrap(voters));
         }
         if (size == 1) {
             members.runUntil(first::isUp);

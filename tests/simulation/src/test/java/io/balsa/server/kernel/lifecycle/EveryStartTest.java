@@ -266,7 +266,7 @@ class EveryStartTest {
             if (!member.isUp()) {
                 return member.refusal() + member.reasonForWaiting();
             }
-            return member.running().member().health().verdict().getProblemsList().stream()
+            return member.running().kernel().health().verdict().getProblemsList().stream()
                     .map(problem -> problem.getDescription() + " " + problem.getRemedy())
                     .collect(joining(" "));
         }

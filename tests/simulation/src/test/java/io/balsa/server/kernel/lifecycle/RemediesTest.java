@@ -178,7 +178,7 @@ class RemediesTest {
         var others = members.followers(servers);
         var olderCopies = copyMajority(others);
         putFifty(intact);
-        var trigger = intact.running().member().node().trigger();
+        var trigger = intact.running().kernel().node().trigger();
         trigger.purge(members.await(trigger.snapshot()).index());
         members.advance(Duration.ofSeconds(2));
         others.forEach(SimulatedServer::crash);
@@ -251,7 +251,7 @@ class RemediesTest {
         var others = servers.stream().filter(server -> !server.equals(intact)).toList();
         var olderCopies = copyMajority(others);
         members.await(
-                intact.running().member().node().membership().transferLeadership(intact.id()));
+                intact.running().kernel().node().membership().transferLeadership(intact.id()));
         putFifty(intact);
         var term = intact.state().term();
         others.forEach(SimulatedServer::crash);
@@ -382,7 +382,7 @@ class RemediesTest {
         deployment.others.forEach(SimulatedServer::switchOff);
         members.advance(A_WHILE);
 
-        var problems = deployment.first.running().member().health().verdict().toString();
+        var problems = deployment.first.running().kernel().health().verdict().toString();
         assertThat(problems).contains("force_new").doesNotContainIgnoringCase("replace");
         members.stopWithoutTransfer(deployment.first);
         deployment.first.forceNewCluster();
@@ -421,7 +421,7 @@ class RemediesTest {
         members.advance(A_WHILE);
 
         assertThat(leader.refusal()).contains("acknowledged writes are lost", "salvage");
-        assertThat(next.running().member().health().verdict().toString()).contains("WRITES_LOST");
+        assertThat(next.running().kernel().health().verdict().toString()).contains("WRITES_LOST");
     }
 
     @Test

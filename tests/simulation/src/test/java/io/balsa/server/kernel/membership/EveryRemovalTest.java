@@ -129,7 +129,7 @@ class EveryRemovalTest {
             var _ = members.http();
         }
         var servers = start(removal, Map.of());
-        var verdict = servers.getFirst().running().member().health().verdict();
+        var verdict = servers.getFirst().running().kernel().health().verdict();
         var start = members.now();
 
         var error = remove(way, servers.getFirst(), removal);
@@ -255,7 +255,7 @@ class EveryRemovalTest {
     }
 
     private void transfer(SimulatedServer from, SimulatedServer to) {
-        members.await(from.running().member().node().membership().transferLeadership(to.id()));
+        members.await(from.running().kernel().node().membership().transferLeadership(to.id()));
         members.await(() -> to.id().equals(to.state().leader()));
         members.advance(Duration.ofMillis(200));
     }

@@ -10,6 +10,7 @@ import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.kernel.pipeline.Probe.Outcome;
+import io.balsa.server.main.FeatureList;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
 
@@ -275,7 +276,7 @@ class EveryEndpointTest {
         var wiped = servers.getLast();
         wiped.disk().wipe();
         wiped.start();
-        var node = wiped.running().member().node();
+        var node = wiped.running().kernel().node();
         members.await(() -> node.counters().of(RaftCounter.MESSAGES_RECEIVED) > 0);
 
         rejectsEveryClient(wiped, tokens);
@@ -311,9 +312,10 @@ class EveryEndpointTest {
 
     @Test
     void anEndpointThatDeclaresNothingCannotBeRegistered() {
-        assertThatThrownBy(() -> Endpoints.named("GET /debug"))
+        assertThatThrownBy(() -> FeatureList.endpoints(FeatureList.all()).named("GET /debug"))
                 .hasMessageContaining("does not declare who may call it");
-        assertThatThrownBy(() -> GrpcService.requirePublic(new KVGrpc.KVImplBase() {}))
+        assertThatThrownBy(() ->
+                        GrpcService.requirePublic(new Endpoints(""), new KVGrpc.KVImplBase() {}))
                 .hasMessageContaining("would bypass the pipeline");
     }
 }

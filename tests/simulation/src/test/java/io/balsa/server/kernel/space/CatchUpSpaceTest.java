@@ -86,7 +86,7 @@ class CatchUpSpaceTest {
         var follower = members.followers(servers).getFirst();
         var client = new StoreClient(members, leader);
         var revision = writeHistory(client, "old", 30_000_000);
-        var trigger = follower.running().member().node().trigger();
+        var trigger = follower.running().kernel().node().trigger();
         var _ = trigger.snapshot().thenAccept(last -> trigger.purge(last.index()));
         members.advance(Duration.ofSeconds(5));
         members.stop(follower);
@@ -102,7 +102,7 @@ class CatchUpSpaceTest {
 
         members.advance(Duration.ofSeconds(10));
         assertThat(follower.state().appliedIndex()).isEqualTo(leader.state().appliedIndex());
-        assertThat(follower.running().member().upkeep().space().isFull()).isFalse();
+        assertThat(follower.running().kernel().upkeep().space().isFull()).isFalse();
     }
 
     /// A compaction leaves something of every file. Returns the last revision.
@@ -137,10 +137,10 @@ class CatchUpSpaceTest {
         for (var i = 0; i < 300; i++) {
             client.put("small", ""); // Fails during NOSPACE.
             members.advance(Duration.ofMillis(100));
-            assertThat(follower.running().member().upkeep().space().isFull()).isFalse();
+            assertThat(follower.running().kernel().upkeep().space().isFull()).isFalse();
         }
         assertThat(follower.state().appliedIndex()).isEqualTo(leader.state().appliedIndex());
-        assertThat(leader.running().member().health().verdict().getStatus()).isEqualTo(HEALTHY);
+        assertThat(leader.running().kernel().health().verdict().getStatus()).isEqualTo(HEALTHY);
         members.restart(follower);
         members.awaitLeader(follower);
         var reader = new StoreClient(members, follower);

@@ -69,7 +69,7 @@ class DamagedValuesTest {
         IntStream.range(0, KEYS).forEach(number -> client.put(key(number), value(number)));
         members.advance(Duration.ofSeconds(1));
         servers.forEach(
-                server -> members.await(server.running().member().node().trigger().snapshot()));
+                server -> members.await(server.running().kernel().node().trigger().snapshot()));
         return servers;
     }
 
@@ -124,7 +124,7 @@ class DamagedValuesTest {
     }
 
     private static List<Kind> problems(SimulatedServer server) {
-        return server.running().member().health().verdict().getProblemsList().stream()
+        return server.running().kernel().health().verdict().getProblemsList().stream()
                 .map(problem -> problem.getKind())
                 .toList();
     }
@@ -164,7 +164,7 @@ class DamagedValuesTest {
         assertThat(swap(members.leader(servers), 7)).isTrue();
 
         assertThat(get(follower, 7)).isEqualTo("swapped");
-        assertThat(follower.running().member().upkeep().progress().repairedFiles()).isOne();
+        assertThat(follower.running().kernel().upkeep().progress().repairedFiles()).isOne();
     }
 
     @Test
@@ -269,7 +269,7 @@ class DamagedValuesTest {
     }
 
     private void snapshotAndPurge(SimulatedServer server) {
-        var trigger = server.running().member().node().trigger();
+        var trigger = server.running().kernel().node().trigger();
         trigger.purge(members.await(trigger.snapshot()).index());
     }
 
@@ -288,7 +288,7 @@ class DamagedValuesTest {
         var address = learner.config().node().advertised().toString();
         members.await(
                 leader.running()
-                        .member()
+                        .kernel()
                         .node()
                         .membership()
                         .addLearner(learner.id(), address, true));

@@ -41,7 +41,7 @@ class DryRunTest {
         var caller = new SlowCaller();
         var compare = new Compare.OfValue(KeyRange.ALL, Compare.Relation.LESS, Bytes.of("z"));
         var put = new Put(Bytes.of("done"), Bytes.of(""), false);
-        var store = server.running().member().store();
+        var store = server.running().kernel().store();
         var write = store.write(caller, new Txn(List.of(compare), List.of(put), List.of()), null);
 
         members.await(caller.dryRun).call();

@@ -51,7 +51,7 @@ class FullFollowerTest {
     @ValueSource(ints = {1, 11, 25})
     void itRecoversFromAPowerCutAfterItHasDeletedFiles(int operations) {
         var full = fill(64 << 20, "a");
-        var upkeep = full.follower.running().member().upkeep();
+        var upkeep = full.follower.running().kernel().upkeep();
         full.client.compact(full.revision);
         members.await(() -> !upkeep.statistics().damaged().isEmpty());
 
@@ -143,7 +143,7 @@ class FullFollowerTest {
         members.advance(AMPLE);
         assertThat(full.follower.state().appliedIndex())
                 .isEqualTo(full.other.state().appliedIndex());
-        assertThat(full.follower.running().member().upkeep().space().isFull()).isFalse();
+        assertThat(full.follower.running().kernel().upkeep().space().isFull()).isFalse();
         members.restart(full.follower);
         members.awaitLeader(full.follower);
         var reader = new StoreClient(members, full.follower);

@@ -36,7 +36,7 @@ class HistoryWithinQuotaTest {
         var last = rewrite(server, 4_000);
 
         members.advance(Duration.ofSeconds(2));
-        var health = server.running().member().health().verdict();
+        var health = server.running().kernel().health().verdict();
         assertThat(health.getStatus()).isEqualTo(ClusterHealth.Status.HEALTHY);
         assertThat(health.getOldestRevision()).isBetween(2L, last - 100);
         assertThat(new StoreClient(members, server).get("k0", health.getOldestRevision()))
@@ -99,7 +99,7 @@ class HistoryWithinQuotaTest {
     private void assertFillsWithItsWholeHistory(SimulatedServer server) {
         assertThatThrownBy(() -> rewrite(server, 1_000)).hasMessageContaining("space exceeded");
         members.advance(Duration.ofSeconds(5));
-        assertThat(server.running().member().health().verdict().getOldestRevision()).isOne();
+        assertThat(server.running().kernel().health().verdict().getOldestRevision()).isOne();
     }
 
     /// Returns the last revision.

@@ -37,7 +37,7 @@ class LastCopyTest {
         var servers = members.three(SMALL_FILES);
         var last = members.leader(servers);
         for (var other : members.followers(servers)) {
-            members.await(last.running().member().node().membership().remove(other.id()));
+            members.await(last.running().kernel().node().membership().remove(other.id()));
             other.switchOff();
         }
         fill(List.of(last));
@@ -92,7 +92,7 @@ class LastCopyTest {
     void aFirstMemberWhoseSettingsListNoPeersRecoversFromTheMembersThatJoinedIt()
             throws IOException {
         var first = members.alone(SMALL_FILES);
-        var membership = first.running().member().node().membership();
+        var membership = first.running().kernel().node().membership();
         for (var id = 2; id <= 3; id++) {
             var joiner = members.start(VirtualMembers.joining(id, List.of(first)));
             var address = Map.of(joiner.id(), joiner.config().node().advertised().toString());
@@ -153,7 +153,7 @@ class LastCopyTest {
         }
         members.advance(Duration.ofSeconds(20));
         assertHasAllValues(last);
-        members.await(last.running().member().node().trigger().snapshot());
+        members.await(last.running().kernel().node().trigger().snapshot());
         members.advance(Duration.ofSeconds(2));
         assertThat(files(last.storeDisk(), ".kept")).isEmpty();
     }
@@ -180,7 +180,7 @@ class LastCopyTest {
         }
         members.advance(Duration.ofSeconds(1));
         for (var server : servers) {
-            members.await(server.running().member().node().trigger().snapshot());
+            members.await(server.running().kernel().node().trigger().snapshot());
         }
         members.advance(Duration.ofSeconds(2));
     }
@@ -197,7 +197,7 @@ class LastCopyTest {
     }
 
     private void awaitRecovery(SimulatedServer server) {
-        members.await(() -> server.running().member().upkeep().progress().repairedFiles() > 0);
+        members.await(() -> server.running().kernel().upkeep().progress().repairedFiles() > 0);
         assertHasAllValues(server);
     }
 

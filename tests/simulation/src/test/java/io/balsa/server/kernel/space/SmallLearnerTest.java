@@ -38,7 +38,7 @@ class SmallLearnerTest {
 
         var learner = add(leader, Map.of("limits.index_bytes_max", "20000"));
 
-        var failure = learner.running().member().failure();
+        var failure = learner.running().kernel().failure();
         // The simulator throws for a stop.
         var _ = catchThrowable(() -> members.await(failure::isDone));
         assertThat(failure.getNow(null)).hasMessageContaining("limits.index_bytes_max");
@@ -110,7 +110,7 @@ class SmallLearnerTest {
         settings.putAll(with(more));
         var learner = members.start(settings);
         var address = new TreeMap<>(Map.of(learner.id(), SimulatedCluster.peerAddress(2)));
-        var membership = leader.running().member().node().membership();
+        var membership = leader.running().kernel().node().membership();
         members.await(membership.change(new AddLearners(address, true)));
         return learner;
     }

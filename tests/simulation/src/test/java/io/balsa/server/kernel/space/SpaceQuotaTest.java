@@ -92,7 +92,7 @@ class SpaceQuotaTest {
 
         assertThat(http.post(server, "/kv/a", "1")).contains("507", "disk is nearly full");
         client.compact(client.deleteAll());
-        members.await(() -> !server.running().member().store().isFull());
+        members.await(() -> !server.running().kernel().store().isFull());
         put(client, 10, VALUE);
     }
 
@@ -200,7 +200,7 @@ class SpaceQuotaTest {
             members.advance(Duration.ofMillis(5));
         }
 
-        assertThat(servers.getFirst().running().member().store().quotas()).hasSize(3);
+        assertThat(servers.getFirst().running().kernel().store().quotas()).hasSize(3);
     }
 
     @Test
@@ -234,7 +234,7 @@ class SpaceQuotaTest {
     @Test
     void theQuotaOfADemotedMemberIsRemoved() {
         var servers = members.three();
-        var leader = servers.getFirst().running().member();
+        var leader = servers.getFirst().running().kernel();
         members.await(() -> leader.store().quotas().size() == 3);
 
         var voters = new TreeSet<>(List.of(servers.get(0).id(), servers.get(1).id()));
@@ -298,7 +298,7 @@ class SpaceQuotaTest {
         members.restart(follower);
         members.advance(Duration.ofSeconds(5));
 
-        assertThat(follower.running().member().store().quotas().values())
+        assertThat(follower.running().kernel().store().quotas().values())
                 .extracting(Quota::bytes)
                 .containsOnly(16L << 30);
     }
@@ -350,11 +350,11 @@ class SpaceQuotaTest {
     }
 
     private static ClusterHealth health(SimulatedServer server) {
-        return server.running().member().health().verdict();
+        return server.running().kernel().health().verdict();
     }
 
     private long quotaBytes(SimulatedServer server) {
-        return server.running().member().store().effectiveQuota().bytes();
+        return server.running().kernel().store().effectiveQuota().bytes();
     }
 
     private static void leaveLittleSpace(SimulatedServer server) {

@@ -57,7 +57,7 @@ class UpkeepTest {
     }
 
     private static UpkeepTask upkeep(SimulatedServer server) {
-        return server.running().member().upkeep();
+        return server.running().kernel().upkeep();
     }
 
     @Test
@@ -150,7 +150,7 @@ class UpkeepTest {
         var servers = members.three(settings(86_400));
         var server = members.followers(servers).getFirst();
         fill(server);
-        members.await(server.running().member().node().trigger().snapshot());
+        members.await(server.running().kernel().node().trigger().snapshot());
 
         damage(server);
 

@@ -174,7 +174,7 @@ class ClusterGrowthTest {
         first.disk().losePowerAfter(operations, first::crash);
         var _ =
                 first.running()
-                        .member()
+                        .kernel()
                         .node()
                         .membership()
                         .bootstrap(

@@ -17,7 +17,7 @@ import io.balsa.server.api.binding.RoleNames;
 import io.balsa.server.kernel.health.ClusterEvents;
 import io.balsa.server.kernel.health.ReadinessProbe;
 import io.balsa.server.kernel.health.ReadinessProbe.CheckResults;
-import io.balsa.server.kernel.member.Member;
+import io.balsa.server.kernel.member.Kernel;
 import io.balsa.server.kernel.pipeline.Request;
 import io.balsa.server.kernel.request.FailureCauses;
 import io.balsa.server.kernel.request.NotAMember;
@@ -41,20 +41,20 @@ import java.util.function.Supplier;
 /// The routes for health, readiness and status.
 ///
 /// @param showsDetails whether the body of `/health` has more than etcd's two fields
-public record HealthRoutes(Member member, boolean showsDetails) {
+public record HealthRoutes(Kernel member, boolean showsDetails) {
     /// Adds the routes for health and readiness.
     public void addProbes(HttpApi routes) {
-        var apply = member.applyProbe();
+        var apply = member.probes().apply();
         var localRead =
                 new Check(
                         "serializable_read",
                         () -> member.store().refusal() == null ? apply.problem() : readProblem());
-        var counts = member.checkResults();
+        var counts = member.probes().results();
         var isAlive =
                 new HealthChecks(
                         "livez",
                         List.of(
-                                new Check("disk", member.diskProbe()::problem),
+                                new Check("disk", member.probes().disk()::problem),
                                 new Check("serializable_read", this::applyProblem)),
                         counts);
         var isReady =
@@ -80,10 +80,7 @@ public record HealthRoutes(Member member, boolean showsDetails) {
     public void addStatus(HttpApi routes) {
         var events =
                 ClusterEvents.start(
-                        member.health(),
-                        member.store(),
-                        member.compactions(),
-                        member.environment().runtime());
+                        member.health(), member.store(), member.compactions(), member.runtime());
         routes.on(GET, "/status", _ -> Request.immediate(this::status))
                 .on(GET, "/cluster/events", _ -> Request.immediate(() -> events(events)));
     }
@@ -93,7 +90,10 @@ public record HealthRoutes(Member member, boolean showsDetails) {
     }
 
     private CompletionStage<Optional<String>> readProblem() {
-        return member.readiness().probe().thenApply(report -> Optional.ofNullable(report.error()));
+        return member.probes()
+                .readiness()
+                .probe()
+                .thenApply(report -> Optional.ofNullable(report.error()));
     }
 
     private CompletionStage<Optional<String>> divergence() {
@@ -114,17 +114,18 @@ public record HealthRoutes(Member member, boolean showsDetails) {
 
     /// A restart does not help an apply thread that waits for the disk, or restores a snapshot.
     private CompletionStage<Optional<String>> applyProblem() {
-        var _ = member.diskProbe().problem();
+        var _ = member.probes().disk().problem();
         return isExcused()
                 ? completedStage(Optional.empty())
-                : member.applyProbe()
+                : member.probes()
+                        .apply()
                         .problem()
                         .thenApply(problem -> problem.filter(_ -> !isExcused()));
     }
 
     private boolean isExcused() {
         return member.store().isRestoring()
-                || member.diskProbe().isWaiting()
+                || member.probes().disk().isWaiting()
                 || member.store().state().disk() == DiskState.STALLED;
     }
 
@@ -137,7 +138,8 @@ public record HealthRoutes(Member member, boolean showsDetails) {
     private CompletionStage<HttpResponse> health(HttpRequest request) {
         var isLocal = request.parameter("serializable").orElse("").equals("true");
         var excluded = List.of(request.parameter("exclude").orElse("").split(","));
-        return member.diskProbe()
+        return member.probes()
+                .disk()
                 .problem()
                 .thenCombine(
                         applyProblem(),
@@ -163,7 +165,7 @@ public record HealthRoutes(Member member, boolean showsDetails) {
     }
 
     private CompletionStage<Optional<String>> clusterProblem() {
-        if (!member.leaderPresence().hasLeader()) {
+        if (!member.probes().leader().hasLeader()) {
             var why = member.health().whyNoLeader();
             return completedStage(
                     Optional.of("RAFT NO LEADER" + (why.isEmpty() ? "" : ": " + why)));
@@ -202,7 +204,7 @@ public record HealthRoutes(Member member, boolean showsDetails) {
     /// member is not ready, for probes that only check the status.
     private CompletionStage<HttpResponse> ready(HttpRequest request) {
         var unready = request.parameter("status").isPresent() ? 503 : 200;
-        return member.readiness().probe().thenApply(report -> render(report, unready));
+        return member.probes().readiness().probe().thenApply(report -> render(report, unready));
     }
 
     private HttpResponse render(ReadinessProbe.Report report, int unready) {

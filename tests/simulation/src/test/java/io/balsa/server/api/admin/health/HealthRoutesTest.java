@@ -45,7 +45,7 @@ class HealthRoutesTest {
     void isAliveButNotReadyWhileItWarmsUp() {
         var server = members.alone();
         var warmUp = new CompletableFuture<Boolean>();
-        server.running().member().readiness().awaitWarmUp(warmUp);
+        server.running().kernel().probes().readiness().awaitWarmUp(warmUp);
 
         assertThat(http.get(server, "/livez")).startsWith("200 ");
         assertThat(http.get(server, "/readyz")).startsWith("503 ");
@@ -93,7 +93,13 @@ class HealthRoutesTest {
     @Test
     void firstBecomesReadyWhenAQuorumHasStarted() {
         var settings = VirtualMembers.settingsOfThree(Map.of());
-        var ready = members.start(settings.getFirst()).running().member().readiness().firstReady();
+        var ready =
+                members.start(settings.getFirst())
+                        .running()
+                        .kernel()
+                        .probes()
+                        .readiness()
+                        .firstReady();
         members.advance(Duration.ofSeconds(10));
         assertThat(ready).isNotDone();
 

@@ -1,6 +1,0 @@
-/// The objects of a continuous backup: their names and formats, and how a moment is read from them.
-/// Start with [ObjectName], then [BackupReader].
-@NullMarked
-package io.balsa.server.kernel.backup.archive;
-
-import org.jspecify.annotations.NullMarked;
