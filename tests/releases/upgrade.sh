@@ -25,7 +25,7 @@ add_next_version() {
   edit DataDirectory 's/( int VERSION = [0-9]+);/\1 + 1;/'
   edit AdminService "s/^public final class AdminService .*/& public static volatile $type version;/"
   edit AdminService 's/_ -> rotateTokenKey\(\)/_ -> Request.of(_ -> version.reach(io.balsa.kv.store.KvStore.VERSION)).map(_ -> RotateTokenKeyResponse.getDefaultInstance())/'
-  edit Wiring "s/var version = ClusterVersion.of.*/& io.balsa.server.api.admin.AdminService.version = version;/"
+  edit Wiring "s/var version = new ClusterVersion.*/& io.balsa.server.api.admin.AdminService.version = version;/"
 }
 
 # build COMMIT CHANGE: prints the launcher. An earlier run may have built it.

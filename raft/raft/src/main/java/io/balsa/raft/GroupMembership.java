@@ -7,6 +7,7 @@ import io.balsa.raft.model.MembershipChange;
 import io.balsa.raft.model.MembershipEntry;
 
 import java.time.Duration;
+import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 
 /// Changes the group's membership and transfers leadership.
@@ -110,4 +111,12 @@ public interface GroupMembership {
     /// Completes when this member leads and has committed the new membership. Fails with an
     /// [IllegalStateException] if it knows a leader.
     CompletableFuture<RaftState> forceRecovery();
+
+    /// The members, learners included, that have not just confirmed that their application has this
+    /// [HostBuilder#version] or a later one. If there are none, all members understand the commands
+    /// of that version.
+    ///
+    /// It waits an election timeout for a member that does not respond. It needs a leader, and
+    /// fails like a linearizable read.
+    CompletableFuture<SortedSet<MemberId>> membersBelow(int version);
 }

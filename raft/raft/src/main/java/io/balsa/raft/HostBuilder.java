@@ -21,6 +21,7 @@ import io.balsa.raft.net.protocol.TransportProtocol;
 import io.balsa.raft.net.socket.SocketTransport;
 import io.balsa.raft.net.tcp.TcpProtocol;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.Versions;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.options.SnapshotOptions;
 import io.balsa.raft.node.options.SnapshotOptions.MergePolicy;
@@ -66,6 +67,7 @@ public abstract sealed class HostBuilder<B extends HostBuilder<B>>
     private TransportProtocol protocol = new TcpProtocol();
     private @Nullable Transport transport;
     private boolean checksContracts;
+    private int version;
 
     /// A transport, and the threads that go with it.
     record Network(PeerTransport transport, LaneRuntime runtime) {}
@@ -108,10 +110,21 @@ public abstract sealed class HostBuilder<B extends HostBuilder<B>>
         return self();
     }
 
-    /// The name of the cluster. Members of differently named clusters reject each other, so a wrong
-    /// address does no harm. The default is `balsa`.
+    /// The name of the cluster. Members of differently named clusters refuse each other's
+    /// connections. Groups that have the same name also ignore each other, but a new member joins
+    /// the first that calls it. The default is `balsa`.
     public B cluster(String name) {
         cluster = new ClusterName(name);
+        return self();
+    }
+
+    /// The version of your application, which you raise when its state machine learns new commands.
+    /// [GroupMembership#membersBelow] tells whether all members have it. The default is 0.
+    public B version(int version) {
+        if (version < 0) {
+            throw new IllegalArgumentException("a version must not be negative, got " + version);
+        }
+        this.version = version;
         return self();
     }
 
@@ -313,8 +326,14 @@ public abstract sealed class HostBuilder<B extends HostBuilder<B>>
                 new SnapshotOptions(snapshots, merges, transfers));
     }
 
-    <R> RaftSetup<R> customize(RaftSetup<R> setup) {
-        return checksContracts ? setup.checked() : setup;
+    /// @param directory null for a member in memory
+    <R> RaftSetup<R> customize(RaftSetup<R> setup, @Nullable DataDirectory directory) {
+        var mark =
+                directory == null
+                        ? Versions.NONE.directory()
+                        : (Versions.Directory) directory::admitCharters;
+        var versioned = setup.withVersions(new Versions(version, mark));
+        return checksContracts ? versioned.checked() : versioned;
     }
 
     /// @param known the addresses of the others, and perhaps of this one

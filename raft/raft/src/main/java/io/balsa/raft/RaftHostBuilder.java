@@ -138,7 +138,7 @@ public final class RaftHostBuilder<R> extends HostBuilder<RaftHostBuilder<R>> {
                         settings,
                         environment,
                         machines,
-                        this::customize));
+                        setup -> customize(setup, directory)));
     }
 
     /// The log's files include a reserve and a spare segment, which must not exceed a small budget.

@@ -165,7 +165,9 @@ public final class RaftMemberBuilder<R> extends HostBuilder<RaftMemberBuilder<R>
                         new SplittableRandom(),
                         Observer.NONE);
         return Node.start(
-                customize(settings.setup(self, GroupId.FIRST, first, environment, adapted)));
+                customize(
+                        settings.setup(self, GroupId.FIRST, first, environment, adapted),
+                        directory));
     }
 
     private Stores openStores(

@@ -3,7 +3,6 @@ package io.balsa.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.server.kernel.store.ClusterVersion;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.v1.AddLearnerRequest;
@@ -13,7 +12,7 @@ import io.balsa.wire.v1.MemberAddress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 
 class RollingUpgradeTest {
     private static final int NEXT = SimulatedServer.NEXT_VERSION;
@@ -24,21 +23,28 @@ class RollingUpgradeTest {
     void directoriesAdmitTheOldReleaseUntilTheNewVersionIsUsed() {
         members.cluster().setVersionOfNewMachines(NEXT);
         var upgraded = members.three();
-        var store = members.leader(upgraded).running().kernel().store();
+        var leader = members.leader(upgraded);
         var absent = members.followers(upgraded).getFirst();
         absent.crash();
+
+        var tooEarly = reachNext(leader);
+        members.await(tooEarly::isDone);
+
+        assertThat(tooEarly.exceptionNow())
+                .hasMessageContaining("this command: " + absent.id() + ".");
         assertThat(upgraded).allMatch(member -> member.directoryVersion() == KvStore.FIRST_VERSION);
 
-        var reached = ClusterVersion.of(store, _ -> OptionalInt.of(NEXT)).reach(NEXT);
-        members.await(reached::isDone);
         absent.start();
+        members.await(() -> absent.isUp() && absent.state().leader() != null);
+        var reached = reachNext(absent);
+        members.await(reached::isDone);
 
         members.await(
                 () -> upgraded.stream().allMatch(member -> member.directoryVersion() == NEXT));
     }
 
     @Test
-    void aMemberThatMissedAnOldLearnerDoesNotRaiseTheVersion() {
+    void aMemberThatMissedASilentLearnerDoesNotRaiseTheVersion() {
         members.cluster().setVersionOfNewMachines(NEXT);
         var upgraded = members.three();
         var admin = AdminServiceGrpc.newBlockingStub(members.channel(members.leader(upgraded)));
@@ -49,17 +55,15 @@ class RollingUpgradeTest {
         members.await(() -> lagging.state().leader() == null);
         var _ = admin.addLearner(AddLearnerRequest.newBuilder().setMember(old).build());
 
-        var reached =
-                ClusterVersion.of(
-                                lagging.running().kernel().store(),
-                                id ->
-                                        OptionalInt.of(
-                                                id.value() == old.getId() ? KvStore.VERSION : NEXT))
-                        .reach(NEXT);
+        var reached = reachNext(lagging);
         members.heal();
         members.await(reached::isDone);
 
         assertThat(members.cluster().ledger().store().version()).isEqualTo(KvStore.FIRST_VERSION);
         assertThat(reached.exceptionNow()).hasMessageContaining("too old for this command: 4");
+    }
+
+    private static CompletableFuture<?> reachNext(SimulatedServer member) {
+        return member.running().kernel().requests().version().reach(NEXT);
     }
 }

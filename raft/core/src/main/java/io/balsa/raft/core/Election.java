@@ -142,6 +142,16 @@ final class Election {
         }
     }
 
+    /// The leader gives up its lease with its role, so the voters need not wait for that.
+    void renewTerm() {
+        if (state.roleState() instanceof LeaderState leaderState
+                && leaderState.transfer().to() == null
+                && leaderState.changes().isIdle()
+                && state.campaignPolicy().campaignsAutomatically()) {
+            startElection(true);
+        }
+    }
+
     private boolean mayCampaign() {
         return !(state.roleState() instanceof LeaderState) && state.campaignPolicy().isEligible();
     }

@@ -74,6 +74,10 @@ public sealed interface Event {
     /// @param preVote whether to run a pre-vote first
     record ElectionRequested(boolean preVote) implements Event {}
 
+    /// A request that the leader transfer leadership to itself, so that a new term begins. Has no
+    /// effect on other members, nor during a transfer or a change of the membership.
+    record NewTermRequested() implements Event {}
+
     /// Another member knows that `entry` is committed, so this one supports no candidate that lacks
     /// it, including itself. `Ballot#UNKNOWN` rules out every candidate until the next such event,
     /// or until a new leader makes contact, or a leader proves this member.

@@ -90,6 +90,7 @@ public final class Raft {
             case Event.MembershipChangeRequested request -> onMembershipChangeRequested(request);
             case Event.TransferRequested request -> onTransferRequested(request);
             case Event.ElectionRequested(var preVote) -> election.onRequested(preVote);
+            case Event.NewTermRequested() -> election.renewTerm();
             case Event.EntryRequired(var entry) -> state.campaignPolicy().require(entry);
             case Event.CommitRecalled(var entry) -> followerReplication.recall(entry);
             case Event.HeartbeatRequested() -> onHeartbeatRequested();

@@ -42,6 +42,11 @@ final class Reconfiguration {
         leadsSince = state.now();
     }
 
+    /// Whether no change is in progress or waiting.
+    boolean isIdle() {
+        return change == null && noOpChanges.isEmpty() && isCommitted(state.effectiveMembership());
+    }
+
     void request(Event.MembershipChangeRequested request) {
         var current = state.effectiveMembership();
         var removedLearner = awaitedLearnerRemovedBy(request.what());

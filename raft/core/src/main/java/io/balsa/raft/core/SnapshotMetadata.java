@@ -7,4 +7,10 @@ import io.balsa.raft.model.MembershipEntry;
 ///
 /// @param last the last entry in the snapshot
 /// @param membership the latest membership up to `last`, with its entry
-public record SnapshotMetadata(EntryId last, MembershipEntry membership) {}
+/// @param charter the committed charter, as of `last` or later
+public record SnapshotMetadata(EntryId last, MembershipEntry membership, Charter charter) {
+    /// For a group without a charter.
+    public SnapshotMetadata(EntryId last, MembershipEntry membership) {
+        this(last, membership, Charter.NONE);
+    }
+}

@@ -13,6 +13,7 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.Versions;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.options.SnapshotOptions;
 
@@ -73,6 +74,7 @@ public record HostSetup<R>(
                     options,
                     snapshots,
                     bootstrap,
+                    Versions.NONE,
                     environment,
                     machine);
         }

@@ -166,7 +166,7 @@ final class Replica<R> {
             logConflict(routed.from());
         } else if (receiver != null) {
             receiver.onMessage(routed.from(), routed.message());
-            if (isDormant && routed.message() instanceof PeerMessage.Protocol) {
+            if (isDormant && routed.message().body() instanceof PeerMessage.Protocol) {
                 expediteLoop(); // Another host is waiting for the response.
             }
         }
@@ -365,7 +365,7 @@ final class Replica<R> {
         /// The digest to send with `message`.
         long digestFor(PeerMessage message) {
             var lastIndex =
-                    switch (message) {
+                    switch (message.body()) {
                         case PeerMessage.Protocol(Message.RequestPreVote request, var unused) ->
                                 request.lastEntry().index();
                         case PeerMessage.Protocol(Message.RequestVote request, var unused) ->

@@ -12,6 +12,7 @@ import io.balsa.raft.RaftNode;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.Subscription;
+import io.balsa.raft.core.Charter;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.shared.SharedLog;
@@ -67,6 +68,12 @@ import java.util.stream.Stream;
 final class Replicas<R> {
     /// How long opening and closing the host wait for the application's code.
     private static final long APPLICATION_NANOS_MAX = 5_000_000_000L;
+
+    /// What the host says for a replica that does not run.
+    private static final PeerMessage RESIGN =
+            new PeerMessage.Labelled(
+                    new PeerMessage.Label(Charter.NO_IDENTITY, Charter.VERSION, 0),
+                    new PeerMessage.Resign());
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftHost.class);
 
@@ -178,27 +185,28 @@ final class Replicas<R> {
         return RaftCounters.sum(all);
     }
 
-    /// Delivers a message, or creates the replica that it is for.
+    /// Delivers a message, or creates the replica that it is for. That would erase an earlier one,
+    /// so a replica also gets what is from another group, and ignores it.
     void receive(PeerMessage.Routed routed) {
         var group = routed.group();
         var replica = running(group);
-        if (replica != null && replica.member().equals(routed.to())) {
+        if (replica != null
+                && (replica.member().equals(routed.to())
+                        || replica.node().isForeign(routed.message()))) {
             replica.receive(routed);
         } else if (isDemand(routed)
                 && demanded.size() < setup.options().groupsMax()
                 && demanded.add(group)) {
             inBackground(group, "create its replica", () -> createOnDemand(routed));
-        } else if (routed.message() instanceof PeerMessage.Wake) {
-            var resign =
-                    new PeerMessage.Routed(
-                            group, routed.to(), routed.from(), new PeerMessage.Resign());
+        } else if (routed.message().body() instanceof PeerMessage.Wake) {
+            var resign = new PeerMessage.Routed(group, routed.to(), routed.from(), RESIGN);
             shared.link().send(ReplicaIds.hostOf(routed.from()), resign);
         }
     }
 
     /// A leader calls a member that was added; a candidate calls the voters of a new group.
     static boolean createsReplica(PeerMessage sent) {
-        return sent instanceof PeerMessage.Protocol protocol
+        return sent.body() instanceof PeerMessage.Protocol protocol
                 && (protocol.message() instanceof Message.AppendEntries
                         || protocol.message() instanceof Message.Heartbeat
                         || protocol.message() instanceof Message.RequestPreVote);

@@ -3,6 +3,7 @@ package io.balsa.raft.net;
 import static io.balsa.raft.core.Check.check;
 
 import io.balsa.raft.StateDigest;
+import io.balsa.raft.core.Charter;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.core.Rejection;
 import io.balsa.raft.core.SnapshotMetadata;
@@ -42,6 +43,8 @@ public sealed interface PeerMessage {
             case Block block -> block.content == null ? 0 : block.content.remaining();
             case Application message -> message.content.remaining();
             case Routed routed -> routed.message.bytes();
+            case Labelled labelled -> labelled.body.bytes();
+            case VersionCheck unused -> 0;
             case ProposalAccepted unused -> 0;
             case ProposalRejected unused -> 0;
             case ChangeRequest unused -> 0;
@@ -56,6 +59,38 @@ public sealed interface PeerMessage {
             case AppliedDigest unused -> 0;
         };
     }
+
+    /// This message without its [Label].
+    default PeerMessage body() {
+        return this;
+    }
+
+    /// What a member says about itself in each message.
+    ///
+    /// @param identity that of its group, or [Charter#NO_IDENTITY]
+    /// @param libraryVersion the newest version of the library's formats that it supports
+    /// @param applicationVersion the version that its application has declared
+    record Label(long identity, int libraryVersion, int applicationVersion) {
+        /// Stands for a message without one, as Balsa 0.1.0 sends it.
+        public static final Label NONE = new Label(Charter.NO_IDENTITY, Charter.FIRST_VERSION, 0);
+
+        public static Label of(PeerMessage message) {
+            return message instanceof Labelled labelled ? labelled.label : NONE;
+        }
+    }
+
+    /// A message as it travels between two members.
+    record Labelled(Label label, PeerMessage body) implements PeerMessage {
+        public Labelled {
+            if (body instanceof Labelled || body instanceof Routed) {
+                throw new IllegalArgumentException(
+                        "a message is labelled once, before it is routed");
+            }
+        }
+    }
+
+    /// Asks for the receiver's [Label], or responds with the sender's.
+    record VersionCheck(boolean isResponse) implements PeerMessage {}
 
     /// A Raft protocol message with its entries. Only [Message.AppendEntries] has entries.
     record Protocol(Message message, List<Entry> entries) implements PeerMessage {

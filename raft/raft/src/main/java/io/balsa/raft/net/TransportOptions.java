@@ -18,8 +18,6 @@ import java.util.function.Function;
 ///   transport
 /// @param secret a secret that all members share, with or without TLS; null for none. With neither
 ///   TLS nor a secret, anyone can impersonate a member
-/// @param applicationVersion the application's feature version, which increases with its releases.
-///   Other members can read it from their transport
 /// @param listenersAt where else the member at an address listens, or how. These are tried if it
 ///   cannot be reached like this member. One without TLS is dialled in plaintext, even by a member
 ///   that has TLS. It must not block
@@ -28,7 +26,6 @@ public record TransportOptions(
         TransportTiming timing,
         @Nullable Credentials credentials,
         @Nullable SharedSecret secret,
-        int applicationVersion,
         Function<PeerAddress, List<PeerListener>> listenersAt) {
     /// The defaults, without TLS.
     public static final TransportOptions DEFAULT =
@@ -37,7 +34,7 @@ public record TransportOptions(
     /// Options without a shared secret.
     public TransportOptions(
             TransportLimits limits, TransportTiming timing, @Nullable Credentials credentials) {
-        this(limits, timing, credentials, null, 0, address -> List.of());
+        this(limits, timing, credentials, null, address -> List.of());
     }
 
     /// Whether a connecting member must prove that it is one, by a certificate or the secret.
@@ -48,14 +45,12 @@ public record TransportOptions(
 
     /// A copy with mutual TLS.
     public TransportOptions with(Credentials credentials) {
-        return new TransportOptions(
-                limits, timing, credentials, secret, applicationVersion, listenersAt);
+        return new TransportOptions(limits, timing, credentials, secret, listenersAt);
     }
 
     /// A copy with a shared secret.
     public TransportOptions with(SharedSecret secret) {
-        return new TransportOptions(
-                limits, timing, credentials, secret, applicationVersion, listenersAt);
+        return new TransportOptions(limits, timing, credentials, secret, listenersAt);
     }
 
     /// Limits for frames, queues and connections.

@@ -28,6 +28,7 @@ import java.util.random.RandomGenerator;
 /// @param snapshots when to take snapshots, and how to send them
 /// @param bootstrap the initial membership of a new group, given to one of its members; null on the
 ///   others. Ignored if the member already belongs to a group
+/// @param versions what it supports
 /// @param environment its disk, network and threads; closed with the member
 /// @param machine the state machine to replicate
 public record RaftSetup<R>(
@@ -39,6 +40,7 @@ public record RaftSetup<R>(
         ProtocolOptions options,
         SnapshotOptions snapshots,
         @Nullable Membership bootstrap,
+        Versions versions,
         Environment environment,
         StateMachine<R> machine) {
 
@@ -126,6 +128,7 @@ public record RaftSetup<R>(
                 ProtocolOptions.DEFAULT,
                 SnapshotOptions.DEFAULT,
                 bootstrap,
+                Versions.NONE,
                 environment,
                 machine);
     }
@@ -143,6 +146,22 @@ public record RaftSetup<R>(
     /// Returns a copy with different snapshot options.
     public RaftSetup<R> withSnapshots(SnapshotOptions snapshots) {
         return with(nodeLimits, options, snapshots, environment, machine);
+    }
+
+    /// Returns a copy with different versions.
+    public RaftSetup<R> withVersions(Versions changed) {
+        return new RaftSetup<>(
+                member,
+                group,
+                timing,
+                limits,
+                nodeLimits,
+                options,
+                snapshots,
+                bootstrap,
+                changed,
+                environment,
+                machine);
     }
 
     /// Returns a copy with a different transport.
@@ -199,6 +218,7 @@ public record RaftSetup<R>(
                 options,
                 snapshots,
                 bootstrap,
+                versions,
                 environment,
                 machine);
     }

@@ -25,7 +25,8 @@ public record Entry(EntryId id, Kind kind, ByteBuffer payload) {
         /// A command for the state machine.
         COMMAND,
         /// A new leader's first entry. It commits the entries of earlier leaders (§5.4.2, §8). Its
-        /// payload is random, and tells two leaders of one term apart: see [#leadership].
+        /// payload begins with a random number, which tells two leaders of one term apart: see
+        /// [#leadership].
         BLANK,
         /// A membership, encoded by `MembershipFormat`.
         MEMBERSHIP
@@ -46,7 +47,7 @@ public record Entry(EntryId id, Kind kind, ByteBuffer payload) {
     /// The random number in a leader's first entry; 0 for any other. A term has two leaders only if
     /// a voter has forgotten its vote, and their entries cannot be told apart by their ids.
     public long leadership() {
-        return kind == Kind.BLANK && payloadBytes() == Long.BYTES ? payload().getLong() : 0;
+        return kind == Kind.BLANK && payloadBytes() >= Long.BYTES ? payload().getLong() : 0;
     }
 
     /// The length of the payload in bytes.

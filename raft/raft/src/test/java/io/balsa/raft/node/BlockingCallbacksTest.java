@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RequestOptions;
 import io.balsa.raft.StateMachine;
+import io.balsa.raft.core.Charter;
 import io.balsa.raft.log.MemoryLog;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
@@ -17,6 +18,7 @@ import io.balsa.raft.node.monitor.LogLines;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
+import io.balsa.raft.node.version.VersionGate;
 import io.balsa.raft.spi.Entry;
 
 import org.junit.jupiter.api.Test;
@@ -115,6 +117,7 @@ class BlockingCallbacksTest {
         var applier =
                 new Applier<>(
                         setup,
+                        new VersionGate(setup, Charter.NONE),
                         RestoredState.of(setup, EntryId.NONE).state(),
                         new SnapshotBuilder(
                                 setup.environment().snapshots(), SnapshotPolicy.DEFAULT, _ -> {}),

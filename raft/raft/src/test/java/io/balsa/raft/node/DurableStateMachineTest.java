@@ -13,6 +13,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.log.CharterFormat;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MembershipEntry;
@@ -238,7 +239,7 @@ class DurableStateMachineTest {
         disk.logBehind(FOURTH, BALLOT, commands(FOURTH, 2, 2));
         disk.snapshot(new SnapshotMetadata(FOURTH, ALONE), DurableStateMachine.upTo(FOURTH, 3));
         var letters = "word-5".length() + "word-6".length() + "new".length();
-        var blank = Entry.blank(FOURTH, 1).payloadBytes();
+        var blank = CharterFormat.BYTES;
         var bytesMax = 4L * NodeLimits.ENTRY_BYTES + letters + blank + bytesMore;
         var policy = new SnapshotPolicy(Long.MAX_VALUE, bytesMax, Long.MAX_VALUE);
 

@@ -2,6 +2,7 @@ package io.balsa.raft.node;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.core.Charter;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.net.PeerMessage;
@@ -25,6 +26,9 @@ import java.util.function.Predicate;
 /// This class also has the methods that only these tests need.
 public final class InProcessTransport {
     private static final Logger log = LoggerFactory.getLogger(InProcessTransport.class);
+
+    private static final PeerMessage.Label STRANGER =
+            new PeerMessage.Label(Charter.NO_IDENTITY, Charter.VERSION, 0);
 
     private final Map<Place, Way> ways = new ConcurrentHashMap<>();
     private final Map<MemberId, SortedMap<MemberId, String>> introduced = new ConcurrentHashMap<>();
@@ -58,7 +62,9 @@ public final class InProcessTransport {
 
     /// Delivers a message that no member has just sent.
     void deliver(MemberId from, MemberId to, PeerMessage message) {
-        requireNonNull(ways.get(new Place(GroupId.FIRST, to))).receiver.onMessage(from, message);
+        requireNonNull(ways.get(new Place(GroupId.FIRST, to)))
+                .receiver
+                .onMessage(from, new PeerMessage.Labelled(STRANGER, message));
     }
 
     void reconnect(MemberId member) {
@@ -124,14 +130,15 @@ public final class InProcessTransport {
             if (!isOpen) {
                 return;
             }
-            listener.accept(message);
-            if (isLost.test(message)) {
+            listener.accept(message.body());
+            if (isLost.test(message.body())) {
                 return;
             }
             var target = ways.get(new Place(place.group(), to));
             if (target != null && !cut.contains(place.member()) && !cut.contains(to)) {
                 unreachable.remove(to);
-                var altered = alteration.of(place.member(), to, message);
+                var body = alteration.of(place.member(), to, message.body());
+                var altered = new PeerMessage.Labelled(PeerMessage.Label.of(message), body);
                 target.guarded(() -> target.receiver.onMessage(place.member(), altered));
             } else if (unreachable.add(to)) {
                 guarded(() -> receiver.onUnreachable(to));

@@ -25,6 +25,7 @@ public final class ManualRuntime implements LaneRuntime {
     @Override
     public Lane lane(String name, Runnable task) {
         var lane = new ManualLane(name, task);
+        lanes.removeIf(each -> each.isClosed);
         lanes.add(lane);
         return lane;
     }

@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -87,7 +86,7 @@ public final class SimulatedCluster {
     }
 
     private void onSent(MemberId from, MemberId to, PeerMessage message) {
-        if (message instanceof PeerMessage.SnapshotOffer) {
+        if (message.body() instanceof PeerMessage.SnapshotOffer) {
             for (var leader : members) {
                 members.stream()
                         .filter(member -> leader.id().equals(from) && member.id().equals(to))
@@ -140,14 +139,6 @@ public final class SimulatedCluster {
     /// Sets the version that is installed on the machines added from now on.
     public void setVersionOfNewMachines(int version) {
         versionOfNewMachines = version;
-    }
-
-    /// What a member supports, if it is up. The simulated network has no handshake.
-    OptionalInt announcedVersion(MemberId id) {
-        var member = memberAt(clientAddress(id.value()));
-        return member != null && member.isUp()
-                ? OptionalInt.of(member.version())
-                : OptionalInt.empty();
     }
 
     /// Stops a member permanently.

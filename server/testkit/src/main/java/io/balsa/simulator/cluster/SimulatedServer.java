@@ -20,6 +20,7 @@ import io.balsa.raft.net.PeerTransport.Link;
 import io.balsa.raft.net.PeerTransport.Receiver;
 import io.balsa.raft.net.TransportStatistics;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.Versions;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.fault.FaultTarget;
@@ -580,7 +581,7 @@ public final class SimulatedServer implements FaultTarget {
                 process,
                 this::probeDisk,
                 token == null ? null : token::equals,
-                cluster::announcedVersion,
+                new Versions(installedVersion, Versions.NONE.directory()),
                 urls(),
                 cluster.tuning(),
                 cluster.auditSinkOf(this),

@@ -240,7 +240,7 @@ final class SimulatedHosts implements FaultTarget.Cluster<SimulatedHost> {
     private void onSent(MemberId fromHost, MemberId toHost, PeerMessage message) {
         if (message instanceof PeerMessage.Routed routed && isChecked(routed.group())) {
             messagesOfMembers += membership(routed.group()).isMember(routed.from()) ? 1 : 0;
-            if (routed.message() instanceof PeerMessage.Protocol(var protocol, _)) {
+            if (routed.message().body() instanceof PeerMessage.Protocol(var protocol, _)) {
                 group(routed.group()).checker().onSent(routed.from(), routed.to(), protocol);
                 if (protocol instanceof Message.TimeoutNow) {
                     hostOf(fromHost)

@@ -359,10 +359,10 @@ final class PlantedBugs {
                 new Case(
                         operator,
                         VersionWaitsForAllMembers.class,
-                        inKernel(
+                        inFile(
                                 "the previous version counts as new enough",
-                                "store/ClusterVersion",
-                                new Change("orElse(-1) < version", "orElse(-1) < version - 1"))),
+                                LIBRARY + "node/version/VersionGate.java",
+                                new Change("Version() >= version)", "Version() >= version - 1)"))),
                 new Case(
                         operator,
                         HealthChecksAreTruthful.class,

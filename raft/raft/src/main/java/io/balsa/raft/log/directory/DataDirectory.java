@@ -49,7 +49,10 @@ import java.util.zip.CRC32C;
 ///     …         one subdirectory for each Disk
 public final class DataDirectory implements AutoCloseable {
     /// The newest format version that this build reads. See docs/internals/formats.md.
-    public static final int VERSION = 2;
+    public static final int VERSION = 3;
+
+    /// The format version of a directory that may hold a group's charter.
+    private static final int CHARTER_VERSION = 3;
 
     /// The format version of a new directory.
     public static final int FIRST_VERSION = 1;
@@ -69,6 +72,7 @@ public final class DataDirectory implements AutoCloseable {
     private final Closeable claim = this::releaseClaim;
 
     private final Set<String> disks = ConcurrentHashMap.newKeySet();
+    private boolean admitsCharters;
 
     private DataDirectory(Path root, DirectoryLock lockFile, boolean isNew) {
         this.root = root;
@@ -426,17 +430,33 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /// Durably assigns the directory to another cluster.
-    public void moveToCluster(long clusterId) throws IOException {
+    public synchronized void moveToCluster(long clusterId) throws IOException {
         var old = Identity.read(root);
         write(root, new Identity(old.version, clusterId, old.member, old.group));
     }
 
     /// Durably raises the format version, unless it is that high. Builds that do not read it then
     /// refuse the directory before they change anything.
-    public void raiseVersion(int version) throws IOException {
+    public synchronized void raiseVersion(int version) throws IOException {
         var old = Identity.read(root);
         if (version > old.version) {
             write(root, new Identity(version, old.clusterId, old.member, old.group));
+        }
+    }
+
+    /// Raises the format version to that which has charters. Only the first call uses the disk.
+    public synchronized void admitCharters() throws IOException {
+        if (!admitsCharters) {
+            try {
+                raiseVersion(CHARTER_VERSION);
+            } catch (IOException failure) {
+                throw NoSpace.isCauseOf(failure)
+                        ? new DiskFullException(
+                                "the disk is full: cannot write %s; free up disk space"
+                                        .formatted(root.resolve(FORMAT)))
+                        : failure;
+            }
+            admitsCharters = true;
         }
     }
 

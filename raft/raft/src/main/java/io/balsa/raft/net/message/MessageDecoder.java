@@ -5,12 +5,14 @@ import static io.balsa.raft.net.protocol.MalformedFrame.require;
 import com.google.protobuf.ByteString;
 
 import io.balsa.raft.StateDigest;
+import io.balsa.raft.core.Charter;
 import io.balsa.raft.core.Check.BrokenInvariant;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Readiness;
 import io.balsa.raft.core.Rejection;
 import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.log.CharterFormat;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.model.Ballot;
@@ -52,7 +54,8 @@ public final class MessageDecoder {
                     continue;
                 }
                 var group = new GroupId(envelope.getGroup());
-                messages.add(new Incoming(group, routed(envelope, decoder.message(envelope))));
+                var message = labelled(envelope, decoder.message(envelope));
+                messages.add(new Incoming(group, routed(envelope, message)));
             }
         } catch (IllegalArgumentException | BrokenInvariant e) {
             throw new MalformedFrame("invalid message", e);
@@ -64,6 +67,18 @@ public final class MessageDecoder {
     private static boolean isOfLaterVersion(Envelope envelope) {
         return envelope.getMessageCase() == Envelope.MessageCase.MESSAGE_NOT_SET
                 && !envelope.getUnknownFields().asMap().isEmpty();
+    }
+
+    private static PeerMessage labelled(Envelope envelope, PeerMessage body) {
+        if (envelope.getLibraryVersion() == 0) {
+            return body;
+        }
+        var label =
+                new PeerMessage.Label(
+                        envelope.getIdentity(),
+                        envelope.getLibraryVersion(),
+                        envelope.getApplicationVersion());
+        return new PeerMessage.Labelled(label, body);
     }
 
     private static PeerMessage routed(Envelope envelope, PeerMessage message) {
@@ -106,6 +121,8 @@ public final class MessageDecoder {
                 yield new PeerMessage.Echo(
                         echo.getSentAt(), echo.getResponse(), echo.getReceiverSlow());
             }
+            case VERSION_CHECK ->
+                    new PeerMessage.VersionCheck(envelope.getVersionCheck().getResponse());
             case WAKE -> new PeerMessage.Wake();
             case RESIGN -> new PeerMessage.Resign();
             case APPLICATION ->
@@ -315,6 +332,10 @@ public final class MessageDecoder {
                 new MembershipEntry(
                         entryId(offer.getMembershipEntry()),
                         MembershipFormat.decode(offer.getMembership().asReadOnlyByteBuffer()));
+        var charter =
+                offer.getCharter().isEmpty()
+                        ? Charter.NONE
+                        : CharterFormat.decode(offer.getCharter().asReadOnlyByteBuffer());
         var manifest = offer.getManifest();
         require(
                 manifest.getName().length() <= StateFiles.NAME_BYTES_MAX,
@@ -322,7 +343,7 @@ public final class MessageDecoder {
         return new PeerMessage.SnapshotOffer(
                 term(offer.getTerm()),
                 id,
-                new SnapshotMetadata(id.last(), membership),
+                new SnapshotMetadata(id.last(), membership, charter),
                 offer.hasManifest()
                         ? new StateFiles.File(
                                 manifest.getName(), nonNegative(manifest.getBytes(), "bytes"))

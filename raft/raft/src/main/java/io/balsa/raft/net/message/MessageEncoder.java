@@ -2,10 +2,12 @@ package io.balsa.raft.net.message;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.raft.core.Charter;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Readiness;
 import io.balsa.raft.core.Rejection;
+import io.balsa.raft.log.CharterFormat;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.model.DiskState;
@@ -72,6 +74,12 @@ public final class MessageEncoder {
                             .setReceiverSlow(isReceiverSlow);
             case PeerMessage.Wake unused -> envelope.setWake(Wire.Wake.getDefaultInstance());
             case PeerMessage.Resign unused -> envelope.setResign(Wire.Resign.getDefaultInstance());
+            case PeerMessage.VersionCheck(var isResponse) ->
+                    envelope.getVersionCheckBuilder().setResponse(isResponse);
+            case PeerMessage.Labelled(var label, var body) -> {
+                envelope.setIdentity(label.identity()).setLibraryVersion(label.libraryVersion());
+                add(envelope.setApplicationVersion(label.applicationVersion()), body);
+            }
             case PeerMessage.Routed(var group, var from, var to, var message, var voters) -> {
                 var route = Wire.Route.newBuilder().setGroup(group.value());
                 route.setInitialVoters(voters);
@@ -297,6 +305,9 @@ public final class MessageEncoder {
                                 ByteString.copyFrom(
                                         MembershipFormat.encode(membership.membership())))
                         .setBlockBytesMax(offer.blockBytesMax());
+        if (!offer.metadata().charter().equals(Charter.NONE)) {
+            wire.setCharter(ByteString.copyFrom(CharterFormat.encode(offer.metadata().charter())));
+        }
         var manifest = offer.manifest();
         if (manifest != null) {
             wire.getManifestBuilder().setName(manifest.name()).setBytes(manifest.bytes());

@@ -16,6 +16,7 @@ public record OutboundMessage(GroupId group, PeerMessage message, long bytes) {
     private static final int MESSAGE_BYTES = 48;
 
     private static final long PAYLOAD_BYTES = 4;
+    private static final long LABEL_BYTES = 16;
 
     public static OutboundMessage of(GroupId group, PeerMessage message) {
         var bytes = (long) MESSAGE_BYTES;
@@ -32,10 +33,13 @@ public record OutboundMessage(GroupId group, PeerMessage message, long bytes) {
                     bytes += PAYLOAD_BYTES * proposal.count() + proposal.commandBytes();
             case PeerMessage.Transfer transfer -> bytes += PAYLOAD_BYTES + transfer.bytes();
             case PeerMessage.Application own -> bytes += own.bytes();
+            case PeerMessage.Labelled labelled ->
+                    bytes = LABEL_BYTES + of(group, labelled.body()).bytes();
             case PeerMessage.Routed routed -> bytes = of(group, routed.message()).bytes();
             case PeerMessage.ProposalAccepted unused -> {}
             case PeerMessage.Activity unused -> {}
             case PeerMessage.Echo unused -> {}
+            case PeerMessage.VersionCheck unused -> {}
             case PeerMessage.ProposalRejected unused -> {}
             case PeerMessage.ChangeRequest unused -> {}
             case PeerMessage.ChangeResponse unused -> {}

@@ -48,6 +48,8 @@ public enum TrafficKind {
             case PeerMessage.Application unused -> LEADERSHIP;
             case PeerMessage.Activity unused -> LEADERSHIP;
             case PeerMessage.Echo unused -> LEADERSHIP;
+            case PeerMessage.VersionCheck unused -> LEADERSHIP;
+            case PeerMessage.Labelled labelled -> of(labelled.body());
             case PeerMessage.Routed routed -> of(routed.message());
         };
     }

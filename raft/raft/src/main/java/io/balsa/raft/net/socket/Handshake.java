@@ -20,14 +20,12 @@ import java.util.function.Supplier;
 /// @param address this member's peer address, as `host:port`; empty if unknown
 /// @param loggedAddress its peer address according to its log; empty if unknown
 /// @param clientAddress its client address; empty if unknown
-/// @param applicationVersion the feature version of its application
 /// @param secret the secret that both sides must know; null for none
 record Handshake(
         Identity self,
         Supplier<String> address,
         Supplier<String> loggedAddress,
         Supplier<String> clientAddress,
-        int applicationVersion,
         @Nullable SharedSecret secret) {
     /// The newest protocol version that this release speaks.
     static final int PROTOCOL = 1;
@@ -49,7 +47,6 @@ record Handshake(
         return Hello.newBuilder()
                 .setProtocol(PROTOCOL)
                 .setOldestProtocol(OLDEST_PROTOCOL)
-                .setApplicationVersion(applicationVersion)
                 .setCluster(self.cluster())
                 .setFrom(self.member().value())
                 .setTo(to)

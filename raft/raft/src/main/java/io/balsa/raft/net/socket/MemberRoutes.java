@@ -204,12 +204,6 @@ final class MemberRoutes {
         return route == null ? null : route.reachability.clientAddress();
     }
 
-    /// The application version of `member`; negative if it was never connected.
-    int applicationVersion(MemberId member) {
-        var route = routes.get(member);
-        return route == null ? -1 : route.reachability.applicationVersion();
-    }
-
     /// See [Reachability#failure].
     String failure(MemberId member) {
         var route = routes.get(member);

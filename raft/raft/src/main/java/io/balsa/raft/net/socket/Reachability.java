@@ -44,8 +44,6 @@ final class Reachability {
     /// Any thread may read it.
     private volatile @Nullable PeerAddress clientAddress;
 
-    private volatile int applicationVersion = -1;
-
     private volatile boolean isRemoved;
 
     private volatile String failure = "";
@@ -75,10 +73,9 @@ final class Reachability {
         this.isRemoved = isRemoved;
     }
 
-    /// Records the member's application version and client address. They are accepted only on an
-    /// outbound connection to its known address; otherwise a non-member could redirect clients.
+    /// Records the member's client address. It is accepted only on an outbound connection to its
+    /// known address; otherwise a non-member could redirect clients.
     void onHello(Hello response) {
-        applicationVersion = response.getApplicationVersion();
         onClientAddress(response.getClientAddress());
     }
 
@@ -91,11 +88,6 @@ final class Reachability {
         } catch (IllegalArgumentException e) {
             log.debug("member {} advertised an invalid client address", member);
         }
-    }
-
-    /// The member's application version; negative if it was never connected.
-    int applicationVersion() {
-        return applicationVersion;
     }
 
     /// The member's client address, if it advertised one.

@@ -31,7 +31,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -75,7 +74,6 @@ public final class SocketTransport implements PeerTransport {
                         advertised::get,
                         logged::get,
                         clientAddress::get,
-                        options.applicationVersion(),
                         options.secret());
         var context =
                 new ConnectionContext(
@@ -203,13 +201,6 @@ public final class SocketTransport implements PeerTransport {
     /// The client address that another member advertised ([#advertiseToClients]).
     public Optional<PeerAddress> clientAddress(MemberId member) {
         return Optional.ofNullable(routes.clientAddress(member));
-    }
-
-    /// The application version that another member advertised
-    /// ([TransportOptions#applicationVersion]). Empty if this member was never connected to it.
-    public OptionalInt applicationVersion(MemberId member) {
-        var version = routes.applicationVersion(member);
-        return version < 0 ? OptionalInt.empty() : OptionalInt.of(version);
     }
 
     /// Serves the requests of processes that are not members yet ([PeerClient]). They must pass the

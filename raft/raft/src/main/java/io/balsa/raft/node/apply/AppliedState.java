@@ -16,6 +16,7 @@ import io.balsa.raft.node.digest.EntriesDigest;
 import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
+import io.balsa.raft.node.version.VersionGate;
 import io.balsa.raft.spi.Entry;
 
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// digest of the entries. Confined to the apply lane, except for [#index].
 final class AppliedState<R> {
     private final Machine<R> machine;
+    private final VersionGate gate;
     private final Observer observer;
 
     private final EntriesDigest entries = new EntriesDigest();
@@ -44,7 +46,8 @@ final class AppliedState<R> {
 
     private MembershipEntry membership = new MembershipEntry(EntryId.NONE, Membership.NONE);
 
-    AppliedState(Machine<R> machine, Observer observer) {
+    AppliedState(Machine<R> machine, VersionGate gate, Observer observer) {
+        this.gate = gate;
         this.machine = machine;
         this.observer = observer;
     }
@@ -105,7 +108,7 @@ final class AppliedState<R> {
 
     /// Takes a snapshot if one is due.
     void considerSnapshot(SnapshotBuilder snapshots) {
-        snapshots.consider(machine, new SnapshotMetadata(last(), membership));
+        snapshots.consider(machine, new SnapshotMetadata(last(), membership, gate.charter()));
     }
 
     /// Passes the commands from `first` on to a state machine that takes batches. A batch ends
@@ -151,6 +154,8 @@ final class AppliedState<R> {
         }
         if (entry.kind() == Entry.Kind.MEMBERSHIP) {
             membership = new MembershipEntry(id, MembershipFormat.decode(entry.payload()));
+        } else if (entry.kind() == Entry.Kind.BLANK) {
+            gate.onTermStart(entry);
         }
         add(id.index() == 1 ? withoutAddresses(entry) : entry);
         return null;
@@ -202,6 +207,7 @@ final class AppliedState<R> {
 
     /// Replaces the state by that of a snapshot.
     void restore(SnapshotMetadata snapshot, InputStream content) throws IOException {
+        gate.adopt(snapshot.charter());
         machine.restore(content);
         ahead = EntryId.NONE;
         observer.onRestore(snapshot);

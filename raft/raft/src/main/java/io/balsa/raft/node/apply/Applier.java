@@ -25,6 +25,7 @@ import io.balsa.raft.node.machine.Machine.UnavailableException;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.snapshot.InstallFailure;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
+import io.balsa.raft.node.version.VersionGate;
 import io.balsa.raft.spi.Entry;
 
 import org.jspecify.annotations.Nullable;
@@ -162,6 +163,7 @@ public final class Applier<R> {
     /// @param logReader runs tasks that read the log
     public Applier(
             RaftSetup<R> setup,
+            VersionGate gate,
             PersistedState found,
             SnapshotBuilder snapshots,
             CommittedLog committedLog,
@@ -172,7 +174,7 @@ public final class Applier<R> {
         lane = runtime.lane("apply", () -> direct.runExclusively(this::runAndNotify));
         machine = Machine.of(setup.machine());
         log = setup.environment().logger(LOG);
-        state = new AppliedState<>(machine, setup.environment().observer());
+        state = new AppliedState<>(machine, gate, setup.environment().observer());
         inDoubt = new CommandsInDoubt<>(committedLog, logReader, runtime::callBack);
         snapshotStore = setup.environment().snapshots();
         this.snapshots = snapshots;

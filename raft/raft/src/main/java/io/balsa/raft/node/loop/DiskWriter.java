@@ -2,12 +2,14 @@ package io.balsa.raft.node.loop;
 
 import io.balsa.base.thread.Lane;
 import io.balsa.raft.core.Effect.Send;
+import io.balsa.raft.log.CharterFormat;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.MemberLogger;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.Versions;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.spi.Entry;
@@ -46,6 +48,7 @@ final class DiskWriter {
     private final LogStore store;
     private final MemberLogger log;
     private final PeerTransport.Link link;
+    private final Versions.Directory directory;
     private final Inbox<?> inbox;
     private final NodeMetrics metrics;
     private final Consumer<Throwable> onFailure;
@@ -81,6 +84,7 @@ final class DiskWriter {
     /// @param inbox receives completion events
     DiskWriter(
             RaftSetup.Environment environment,
+            Versions.Directory directory,
             PeerTransport.Link link,
             Inbox<?> inbox,
             NodeMetrics metrics,
@@ -88,6 +92,7 @@ final class DiskWriter {
         lane = environment.runtime().lane("disk", this::run);
         store = environment.store();
         log = environment.logger(LOG);
+        this.directory = directory;
         this.link = link;
         this.inbox = inbox;
         this.metrics = metrics;
@@ -196,13 +201,27 @@ final class DiskWriter {
             }
             var begun = metrics.now();
             current = batch;
-            store.submit(batch.write(), failure -> onWritten(batch, begun, failure));
+            submit(batch.write(), failure -> onWritten(batch, begun, failure));
             if (current != null) {
                 isAsynchronous = true;
             }
         } catch (RuntimeException | Error e) {
             fail(e);
         }
+    }
+
+    private void submit(LogWrite write, LogStore.Completion done) {
+        try {
+            for (var entry : write.entries()) {
+                if (CharterFormat.proposedBy(entry) != null) {
+                    directory.admitCharters();
+                }
+            }
+        } catch (IOException failure) {
+            done.onComplete(failure);
+            return;
+        }
+        store.submit(write, done);
     }
 
     private void onWritten(Batch batch, long begun, @Nullable IOException failure) {

@@ -29,6 +29,7 @@ import io.balsa.raft.node.monitor.RoundTrips;
 import io.balsa.raft.node.monitor.StageTimer;
 import io.balsa.raft.node.read.PendingReads;
 import io.balsa.raft.node.read.StatePublisher;
+import io.balsa.raft.node.version.VersionGate;
 import io.balsa.raft.spi.Entry;
 
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /// The event loop of one member: the shell around the protocol core. Each iteration drains a
@@ -84,6 +86,7 @@ final class EventLoop<R> {
     private static final int RESPONSE_TIMEOUT_ELECTIONS = 10;
 
     private final RaftSetup<R> setup;
+    private final VersionGate gate;
     private final Lanes<R> lanes;
     private final NodeMetrics metrics;
     private final Inbox<R> inbox;
@@ -126,12 +129,14 @@ final class EventLoop<R> {
 
     EventLoop(
             RaftSetup<R> setup,
+            VersionGate gate,
             RestoredState restoredState,
             Inbox<R> inbox,
             Lanes<R> lanes,
             NodeMetrics metrics) {
         this.metrics = metrics;
         this.setup = setup;
+        this.gate = gate;
         this.inbox = inbox;
         this.lanes = lanes;
         link = new CommitNotices(lanes.link());
@@ -213,6 +218,7 @@ final class EventLoop<R> {
         taken.clear();
         pollDisk();
         handOverIfSlow();
+        renewTermForCharter();
         driver.pollTimers(now);
         if (leaderWait.deadline(now) == now) {
             retryRequests();
@@ -311,6 +317,21 @@ final class EventLoop<R> {
         if (disk != raft.disk()) {
             step(new Event.DiskChanged(disk));
         }
+    }
+
+    private void renewTermForCharter() {
+        if (!gate.isUpToDate()
+                && isLeader()
+                && gate.takeNewTerm(raft.term(), this::possibleMembers)) {
+            step(new Event.NewTermRequested());
+        }
+    }
+
+    /// A removal that is not committed may still be rolled back.
+    private Collection<MemberId> possibleMembers() {
+        var members = raft.membership().members();
+        members.addAll(raft.committedMembership().membership().members());
+        return members;
     }
 
     private void handOverIfSlow() {
@@ -511,6 +532,8 @@ final class EventLoop<R> {
             case PeerMessage.Echo echo -> slowLeadership.receive(from, echo, now);
             case PeerMessage.Application unused -> {}
             case PeerMessage.Routed unused -> {}
+            case PeerMessage.Labelled unused -> {}
+            case PeerMessage.VersionCheck unused -> {}
         }
     }
 
@@ -518,7 +541,8 @@ final class EventLoop<R> {
 
     private void beginTerm(EntryId blank) {
         firstLedTerm = Math.min(firstLedTerm, blank.term());
-        log.stage(Entry.blank(blank, setup.environment().random().nextLong()));
+        var leadership = setup.environment().random().nextLong();
+        log.stage(gate.firstEntry(blank, this::possibleMembers, leadership));
     }
 
     private void execute(Effect effect) {

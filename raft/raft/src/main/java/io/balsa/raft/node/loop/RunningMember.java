@@ -29,6 +29,9 @@ import io.balsa.raft.node.read.StateListeners;
 import io.balsa.raft.node.read.StateWaits;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
 import io.balsa.raft.node.snapshot.SnapshotLanes;
+import io.balsa.raft.node.version.LabelledTransport;
+import io.balsa.raft.node.version.StoredCharter;
+import io.balsa.raft.node.version.VersionGate;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +40,7 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -57,6 +61,7 @@ public final class RunningMember<R> {
     private final Lane loopLane;
     private final FailFastRuntime runtime;
     private final Machine<R> machine;
+    private final VersionGate gate;
     private final OpenResources resources = new OpenResources();
 
     /// Completes when the state machine is no longer used.
@@ -89,9 +94,12 @@ public final class RunningMember<R> {
                         environment.driver());
         var resumed = machine.runsAhead() ? RestoredState.resumable(environment, applied) : applied;
         var restoredState = RestoredState.of(setup, resumed);
-        var link =
-                metrics.counting(
-                        environment.transport().join(setup.group(), new MessageReceiver()));
+        gate =
+                new VersionGate(
+                        setup,
+                        StoredCharter.find(setup, restoredState.state(), restoredState.sizes(), 0));
+        var transport = new LabelledTransport(setup, gate, this::onVersionCheck);
+        var link = metrics.counting(transport.join(setup.group(), new MessageReceiver()));
         var snapshots =
                 new SnapshotBuilder(
                         environment.snapshots(), setup.snapshots().policy(), this::report);
@@ -102,19 +110,27 @@ public final class RunningMember<R> {
                         setup.nodeLimits().entryCacheBytesMax());
         var reader = new LogReader(environment, cache, link, this::fail);
         var applier =
-                new Applier<>(setup, restoredState.state(), snapshots, reader, reader, this::fail);
+                new Applier<>(
+                        setup, gate, restoredState.state(), snapshots, reader, reader, this::fail);
         if (!resumed.equals(applied)) {
             applier.startAhead(applied);
         }
         var divergence = new DivergenceCheck(setup, link, applier, metrics.counterRecorder());
-        var writer = new DiskWriter(environment, link, inbox, metrics, this::fail);
+        var writer =
+                new DiskWriter(
+                        environment,
+                        setup.versions().directory(),
+                        link,
+                        inbox,
+                        metrics,
+                        this::fail);
 
         var apply = new SnapshotLanes.ApplyLane(applier::considerSnapshot, applier::appliedIndex);
         var snapshotLanes =
                 new SnapshotLanes(
                         setup, snapshots, link, this::report, () -> state().term(), apply);
         lanes = new Lanes<>(link, applier, divergence, writer, reader, snapshotLanes);
-        loop = new EventLoop<>(setup, restoredState, inbox, lanes, metrics);
+        loop = new EventLoop<>(setup, gate, restoredState, inbox, lanes, metrics);
         loopLane = environment.runtime().nonBlockingLane("loop", this::runIteration);
         applier.onRun(this::onApplied);
         applier.onRestoring(bytes ->
@@ -139,6 +155,25 @@ public final class RunningMember<R> {
 
     public RaftSetup<R> setup() {
         return setup;
+    }
+
+    public VersionGate gate() {
+        return gate;
+    }
+
+    /// Asks `members` for their versions, which then appear in the [#gate].
+    public void checkVersions(Collection<MemberId> members) {
+        for (var member : members) {
+            if (!member.equals(setup.member())) {
+                lanes.link().send(member, new PeerMessage.VersionCheck(false));
+            }
+        }
+    }
+
+    private void onVersionCheck() {
+        if (isListening) {
+            wakeLoop();
+        }
     }
 
     public long unwrittenBytes() {

@@ -18,6 +18,7 @@ import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
+import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.loop.Inbox.OperatorRequest;
 import io.balsa.raft.node.loop.RequestAdmission;
@@ -54,7 +55,7 @@ public final class Node<R> implements RaftMember<R> {
         this.runningMember = runningMember;
         requests = new RequestAdmission<>(runningMember);
         await = new NodeAwait(runningMember, requests);
-        membership = new NodeMembership(runningMember, await);
+        membership = new NodeMembership(runningMember, requests, await);
         trigger = new NodeTrigger(runningMember);
         switches = new NodeSwitches(runningMember);
     }
@@ -148,6 +149,11 @@ public final class Node<R> implements RaftMember<R> {
     @Override
     public SortedSet<MemberId> divergedFrom() {
         return runningMember.divergedFrom();
+    }
+
+    /// Whether the sender of `message` is known to belong to another group.
+    public boolean isForeign(PeerMessage message) {
+        return runningMember.gate().isForeign(PeerMessage.Label.of(message));
     }
 
     /// The counters of this member since its start.

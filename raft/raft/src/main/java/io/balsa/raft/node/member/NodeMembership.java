@@ -1,7 +1,10 @@
 package io.balsa.raft.node.member;
 
+import io.balsa.base.thread.Callbacks;
+import io.balsa.raft.Consistency;
 import io.balsa.raft.GroupMembership;
 import io.balsa.raft.RaftState;
+import io.balsa.raft.RequestOptions;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.model.EntryId;
@@ -14,6 +17,7 @@ import io.balsa.raft.model.Role;
 import io.balsa.raft.net.PeerMessage.GroupChange;
 import io.balsa.raft.node.loop.CatchUpWait;
 import io.balsa.raft.node.loop.Inbox;
+import io.balsa.raft.node.loop.RequestAdmission;
 import io.balsa.raft.node.loop.RunningMember;
 
 import org.jspecify.annotations.Nullable;
@@ -22,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -34,9 +39,11 @@ public final class NodeMembership implements GroupMembership {
     private static final Duration NO_TIMEOUT = Duration.ofSeconds(Long.MAX_VALUE);
 
     private final RunningMember<?> runningMember;
+    private final RequestAdmission<?> requests;
     private final NodeAwait await;
 
-    NodeMembership(RunningMember<?> runningMember, NodeAwait await) {
+    NodeMembership(RunningMember<?> runningMember, RequestAdmission<?> requests, NodeAwait await) {
+        this.requests = requests;
         this.runningMember = runningMember;
         this.await = await;
     }
@@ -131,6 +138,37 @@ public final class NodeMembership implements GroupMembership {
                             }
                         });
         return future.thenApply(ignored -> runningMember.state());
+    }
+
+    /// The read finds the members that have joined before this call. A removal that is not
+    /// committed may still be rolled back.
+    @Override
+    public CompletableFuture<SortedSet<MemberId>> membersBelow(int version) {
+        var found =
+                requests.read(
+                                Consistency.LINEARIZABLE,
+                                runningMember::state,
+                                RequestOptions.DEFAULT,
+                                null)
+                        .thenCompose(state -> {
+                            var members = state.membership().members();
+                            members.addAll(state.committed().membership().members());
+                            return membersBelow(version, members);
+                        });
+        return Callbacks.detach(found, runningMember.setup().environment().runtime());
+    }
+
+    private CompletableFuture<SortedSet<MemberId>> membersBelow(
+            int version, SortedSet<MemberId> members) {
+        var gate = runningMember.gate();
+        var since = runningMember.now();
+        runningMember.checkVersions(members);
+        var timeout = Duration.ofNanos(runningMember.setup().timing().electionMinNanos());
+        return await.onLoop(
+                        "the versions of all members",
+                        state -> gate.hasHeardFrom(members, since),
+                        timeout)
+                .handle((state, late) -> gate.below(version, members, since));
     }
 
     @Override

@@ -62,7 +62,14 @@ public final class SnapshotLanes {
                         builder.store(),
                         index -> apply.appliedIndex().getAsLong() >= index && !builder.isStoring(),
                         setup.snapshots().transfer());
-        traffic = new SnapshotTransferLane(source, link, report, term, setup.environment());
+        traffic =
+                new SnapshotTransferLane(
+                        source,
+                        link,
+                        report,
+                        term,
+                        setup.versions().directory(),
+                        setup.environment());
         traffic.onCorrupt(() -> {
             builder.replaceLatest();
             consider.run();

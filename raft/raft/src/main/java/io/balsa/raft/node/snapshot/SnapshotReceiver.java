@@ -2,6 +2,7 @@ package io.balsa.raft.node.snapshot;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.core.Charter;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
 import io.balsa.raft.model.MemberId;
@@ -9,6 +10,7 @@ import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.net.PeerMessage.SnapshotAck;
 import io.balsa.raft.net.PeerMessage.SnapshotOffer;
 import io.balsa.raft.net.PeerTransport;
+import io.balsa.raft.node.Versions;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.Observer.TransferStep;
 import io.balsa.raft.spi.StateFiles;
@@ -41,6 +43,7 @@ final class SnapshotReceiver {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiver.class);
 
     private final FileSource local;
+    private final Versions.Directory directory;
     private final PeerTransport.Link link;
     private final BiFunction<MemberId, PeerMessage.BlockRequest, CompletableFuture<ByteBuffer>>
             reader;
@@ -56,11 +59,13 @@ final class SnapshotReceiver {
 
     SnapshotReceiver(
             FileSource local,
+            Versions.Directory directory,
             PeerTransport.Link link,
             BiFunction<MemberId, PeerMessage.BlockRequest, CompletableFuture<ByteBuffer>> reader,
             Consumer<Event> report,
             Observer observer) {
         this.local = local;
+        this.directory = directory;
         this.link = link;
         this.reader = reader;
         this.report = report;
@@ -212,6 +217,9 @@ final class SnapshotReceiver {
                     yield new Download(files, target, members(), source);
                 }
                 case SNAPSHOT -> {
+                    if (!offer.metadata().charter().equals(Charter.NONE)) {
+                        directory.admitCharters();
+                    }
                     var target =
                             new InStore(
                                     local.store().receive(offer.id(), offer.metadata()), leader);

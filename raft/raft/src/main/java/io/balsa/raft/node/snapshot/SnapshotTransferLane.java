@@ -15,6 +15,7 @@ import io.balsa.raft.net.PeerMessage.SnapshotProbe;
 import io.balsa.raft.net.PeerMessage.SnapshotRequest;
 import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.Versions;
 
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,7 @@ public final class SnapshotTransferLane {
             PeerTransport.Link link,
             Consumer<Event> report,
             LongSupplier term,
+            Versions.Directory directory,
             RaftSetup.Environment environment) {
         runtime = environment.runtime();
         lane = runtime.lane("transfer", this::run);
@@ -62,6 +64,7 @@ public final class SnapshotTransferLane {
         receiver =
                 new SnapshotReceiver(
                         source,
+                        directory,
                         link,
                         (from, request) -> blocks.read(from, request, runtime.now()),
                         report,

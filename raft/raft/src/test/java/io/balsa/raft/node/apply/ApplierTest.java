@@ -8,6 +8,7 @@ import io.balsa.raft.RaftException;
 import io.balsa.raft.Snapshotting;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
+import io.balsa.raft.core.Charter;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.MemoryLog;
@@ -23,6 +24,7 @@ import io.balsa.raft.node.loop.RestoredState;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
+import io.balsa.raft.node.version.VersionGate;
 import io.balsa.raft.spi.Entry;
 
 import org.junit.jupiter.api.Test;
@@ -172,6 +174,7 @@ class ApplierTest {
     private Applier<Integer> applier(RaftSetup<Integer> setup, SnapshotBuilder snapshots) {
         return new Applier<>(
                 setup,
+                new VersionGate(setup, Charter.NONE),
                 RestoredState.of(setup, EntryId.NONE).state(),
                 snapshots,
                 setup.environment().store()::read,

@@ -13,6 +13,7 @@ import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.ManualRuntime;
 import io.balsa.raft.node.StandaloneDriver;
+import io.balsa.raft.node.Versions;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.options.NodeLimits;
@@ -43,6 +44,7 @@ class DiskWriterTest {
     private final DiskWriter writer =
             new DiskWriter(
                     new ManualRuntime().environment(store),
+                    Versions.NONE.directory(),
                     new RecordingLink(),
                     inbox,
                     metrics,

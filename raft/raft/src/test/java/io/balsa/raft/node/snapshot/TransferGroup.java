@@ -16,6 +16,7 @@ import io.balsa.raft.net.PeerMessage.Block;
 import io.balsa.raft.net.PeerMessage.BlockRequest;
 import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.LocalGroup;
+import io.balsa.raft.node.Versions;
 import io.balsa.raft.node.limit.RateLimiter;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
@@ -79,6 +80,7 @@ final class TransferGroup {
             receiver =
                     new SnapshotReceiver(
                             source,
+                            Versions.NONE.directory(),
                             this,
                             (from, request) -> reads.read(from, request, now),
                             reports::add,

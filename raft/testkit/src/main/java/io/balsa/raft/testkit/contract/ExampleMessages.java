@@ -3,6 +3,7 @@ package io.balsa.raft.testkit.contract;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.raft.StateDigest;
+import io.balsa.raft.core.Charter;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.core.Readiness;
 import io.balsa.raft.core.Rejection;
@@ -148,13 +149,16 @@ public final class ExampleMessages {
                 new PeerMessage.Application(ByteBuffer.wrap(new byte[] {1, -2, 3})),
                 new PeerMessage.Quiesce(6, 1L << 40),
                 new PeerMessage.Wake(),
+                new PeerMessage.VersionCheck(false),
+                new PeerMessage.VersionCheck(true),
                 new PeerMessage.Resign(),
                 new PeerMessage.Echo(-7, true, true),
                 new PeerMessage.Routed(
                         new GroupId(1L << 40),
                         MemberId.of(1_000_002),
                         MemberId.of(3),
-                        offer(snapshot(), null),
+                        new PeerMessage.Labelled(
+                                new PeerMessage.Label(-9, 2, 5), offer(snapshot(), null)),
                         -7));
     }
 
@@ -182,7 +186,8 @@ public final class ExampleMessages {
         var addresses = new TreeMap<MemberId, String>();
         addresses.put(MemberId.of(1), "one:2380");
         var membership = new MembershipEntry(new EntryId(4, 66), Membership.ofVoters(addresses));
-        var metadata = new SnapshotMetadata(new EntryId(5, 70), membership);
+        var charter = manifest == null ? Charter.NONE : new Charter(-9, 2);
+        var metadata = new SnapshotMetadata(new EntryId(5, 70), membership, charter);
         return new PeerMessage.SnapshotOffer(6, id, metadata, manifest, 1 << 18);
     }
 }

@@ -135,6 +135,7 @@ public final class CheckedGroup {
                 setup.options(),
                 setup.snapshots(),
                 setup.bootstrap(),
+                setup.versions(),
                 environment,
                 new CheckedStateMachine<>(
                         new ObservedStateMachine<>(

@@ -228,11 +228,11 @@ final class SimulatedGroup<R> implements FaultTarget.Cluster<SimulatedMember<R>>
 
     private void onSent(MemberId from, MemberId to, PeerMessage message) {
         coverage().count("messages");
-        if (message instanceof PeerMessage.Protocol raft) {
+        if (message.body() instanceof PeerMessage.Protocol raft) {
             checker().onSent(from, to, raft.message());
-        } else if (message instanceof PeerMessage.AppliedDigest) {
+        } else if (message.body() instanceof PeerMessage.AppliedDigest) {
             coverage().count("digests of what was applied");
-        } else if (message instanceof PeerMessage.Block block
+        } else if (message.body() instanceof PeerMessage.Block block
                 && block.request().isBulk()
                 && !block.request().file().startsWith("/")) {
             coverage().count("chunks of files for a snapshot");

@@ -66,8 +66,10 @@ public final class Fingerprint {
             case PeerMessage.SnapshotRequest unused -> of((Record) message);
             case PeerMessage.Application unused -> of((Record) message);
             case PeerMessage.Activity unused -> of((Record) message);
+            case PeerMessage.VersionCheck unused -> of((Record) message);
             case PeerMessage.Echo unused -> of((Record) message);
             case PeerMessage.AppliedDigest unused -> of((Record) message);
+            case PeerMessage.Labelled labelled -> of(labelled.body());
             case PeerMessage.Routed routed -> mix(routed.group().value(), of(routed.message()));
         };
     }

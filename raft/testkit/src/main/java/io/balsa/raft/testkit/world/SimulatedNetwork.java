@@ -186,7 +186,7 @@ public final class SimulatedNetwork {
 
     void send(SimulatedLink from, MemberId to, PeerMessage message) {
         check(
-                !(message instanceof PeerMessage.Protocol protocol)
+                !(message.body() instanceof PeerMessage.Protocol protocol)
                         || protocol.hasMatchingEntries(),
                 "a message leaves with the entries that it names");
         traffic.onSent(from.member(), to, message);

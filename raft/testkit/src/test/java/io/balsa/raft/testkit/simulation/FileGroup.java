@@ -131,7 +131,7 @@ final class FileGroup {
     }
 
     private void onSent(MemberId from, MemberId to, PeerMessage message) {
-        if (message instanceof PeerMessage.Block block
+        if (message.body() instanceof PeerMessage.Block block
                 && block.request().file().endsWith(".block")) {
             sentFileBytes += block.bytes();
         }

@@ -4,8 +4,8 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.base.thread.OpenResources;
-import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.Versions;
 import io.balsa.server.api.metrics.ServerMetrics;
 import io.balsa.server.kernel.health.DiskProbe;
 import io.balsa.server.kernel.pipeline.AuditSink;
@@ -13,9 +13,7 @@ import io.balsa.server.kernel.runtime.ServiceRuntime;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// What the wiring builds a member on. The simulator supplies its own.
@@ -23,7 +21,7 @@ import java.util.function.Predicate;
 /// @param cluster the cluster id
 /// @param raft the threads, stores and transport of the Raft node
 /// @param adminToken whether a token is the admin token; null if there is none
-/// @param peerVersions see [io.balsa.server.kernel.store.ClusterVersion#versions]
+/// @param versions the highest cluster version that the member supports, and its data directory
 /// @param metrics null to measure nothing
 /// @param libraries completes once the classes of the APIs may be initialized
 /// @param resources are closed after the member's threads have stopped
@@ -33,7 +31,7 @@ public record Environment(
         ServiceRuntime runtime,
         DiskProbe.Target probeFile,
         @Nullable Predicate<String> adminToken,
-        Function<MemberId, OptionalInt> peerVersions,
+        Versions versions,
         ClientUrls urls,
         Tuning tuning,
         AuditSink audit,

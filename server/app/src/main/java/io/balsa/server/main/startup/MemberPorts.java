@@ -9,6 +9,7 @@ import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.net.Identity;
 import io.balsa.raft.net.socket.SocketTransport;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.Versions;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.server.api.metrics.ServerMetrics;
 import io.balsa.server.features.Feature;
@@ -61,6 +62,7 @@ record MemberPorts(
             MemberStores stores,
             KvStore replica,
             PeerPortOpener peerPort,
+            Versions.Directory directory,
             Closeable claim,
             CompletableFuture<?> libraries)
             throws StartException {
@@ -88,7 +90,7 @@ record MemberPorts(
                         parts.add(new ProcessRuntime()),
                         parts.add(new ProbeFile(config.node().dataDirectory())),
                         adminToken(),
-                        transport::applicationVersion,
+                        new Versions(KvStore.VERSION, directory),
                         urls,
                         Tuning.DEFAULT,
                         AuditSink.logger(),

@@ -8,7 +8,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 
 import io.balsa.base.thread.OpenResources;
-import io.balsa.kv.store.KvStore;
 import io.balsa.raft.grpc.GrpcProtocol;
 import io.balsa.raft.http.HttpProtocol;
 import io.balsa.raft.model.MemberId;
@@ -153,7 +152,6 @@ final class PeerPortOpener {
                 TransportTiming.DEFAULT,
                 credentials,
                 config.security().secret(),
-                KvStore.VERSION,
                 listenersAt);
     }
 

@@ -282,7 +282,14 @@ public final class ProcessPlatform implements Supervisor.Platform {
         var claim = requireNonNull(directory).claim();
         var member =
                 new MemberPorts(config, features, ports, parts, failure)
-                        .open(identity, stores, requireNonNull(store), peerPort(), claim, loading);
+                        .open(
+                                identity,
+                                stores,
+                                requireNonNull(store),
+                                peerPort(),
+                                directory::admitCharters,
+                                claim,
+                                loading);
         running = member;
         synchronized (this) {
             opened = member;

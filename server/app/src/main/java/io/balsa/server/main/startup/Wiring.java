@@ -11,6 +11,7 @@ import io.balsa.raft.Consistency;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.Versions;
 import io.balsa.raft.node.member.Node;
 import io.balsa.server.api.BuildInfo;
 import io.balsa.server.api.binding.OwnAddresses;
@@ -168,7 +169,9 @@ public final class Wiring {
             observers.add(metrics.observer());
         }
         observers.add(environment.raft().observer());
-        var raft = raftSetup(config, replica, observed(environment.raft()));
+        var raft =
+                raftSetup(config, replica, observed(environment.raft()))
+                        .withVersions(environment.versions());
         var transport = new ReportTransport(raft.environment().transport());
         var node = unlessStarted.add(Node.start(raft.withTransport(transport)));
         node.switches().elect(false); // Until Kernel.allowElections.
@@ -179,7 +182,7 @@ public final class Wiring {
         var deadlines = new RequestDeadlines(scheduler, timeoutNanos);
         var store = new ReplicatedStore(node, replica, deadlines, storeOptions(raft, replica));
         var publication = new MemberPublication(store, scheduler);
-        var version = ClusterVersion.of(store, environment.peerVersions());
+        var version = new ClusterVersion(store, node.membership());
         RequestListener counts = metrics == null ? (_, _) -> {} : metrics.storeListener();
         var requests = new StoreRequests(store, version, () -> validation, counts);
         reloads.add(changed -> reloadValidation(changed.member().requests()));
@@ -400,6 +403,7 @@ public final class Wiring {
                         config.cluster().bootstrap()
                                 ? Membership.ofVoters(ClusterId.initialMembers(config))
                                 : null,
+                        Versions.NONE,
                         environment,
                         replica);
         return config.get(Settings.CHECK_CONTRACTS) ? setup.checked() : setup;

@@ -127,7 +127,7 @@ public final class UpkeepTask implements AutoCloseable {
 
     /// Whether the member may take this message, or must drop it to keep space. Thread-safe.
     public boolean admits(PeerMessage message) {
-        if (message instanceof PeerMessage.Protocol(var _, var entries)
+        if (message.body() instanceof PeerMessage.Protocol(var _, var entries)
                 && !entries.isEmpty()
                 && !intake.take(entries)) {
             lane.wake();

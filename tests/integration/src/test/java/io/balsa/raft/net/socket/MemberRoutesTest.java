@@ -74,7 +74,7 @@ class MemberRoutesTest {
         var self = new Identity(1, MemberId.of(1));
         var context =
                 new ConnectionContext(
-                        new Handshake(self, () -> "", () -> "", () -> "", 0, secret),
+                        new Handshake(self, () -> "", () -> "", () -> "", secret),
                         new TcpProtocol(),
                         new SocketSettings(
                                 eventLoop,

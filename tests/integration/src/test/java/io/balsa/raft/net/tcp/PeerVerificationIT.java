@@ -114,7 +114,6 @@ class PeerVerificationIT {
                         timing,
                         credentials,
                         null,
-                        0,
                         address ->
                                 isListed.get()
                                         ? List.of(new PeerListener(address, false, false))

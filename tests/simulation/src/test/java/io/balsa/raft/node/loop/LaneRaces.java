@@ -9,6 +9,7 @@ import io.balsa.base.thread.ThreadRuntime;
 import io.balsa.raft.Applied;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.StateMachine;
+import io.balsa.raft.core.Charter;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.MemoryLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
@@ -16,6 +17,7 @@ import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.StandaloneDriver;
+import io.balsa.raft.node.Versions;
 import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.PendingRequest;
 import io.balsa.raft.node.metrics.Observer;
@@ -23,6 +25,7 @@ import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
+import io.balsa.raft.node.version.VersionGate;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.spi.LogWrite;
@@ -117,7 +120,14 @@ public final class LaneRaces {
                     public void close() {}
                 };
         @SuppressWarnings("NullAway") // The jobs send no messages.
-        var writer = new DiskWriter(environment(store), null, inbox, metrics, LaneRaces::fail);
+        var writer =
+                new DiskWriter(
+                        environment(store),
+                        Versions.NONE.directory(),
+                        null,
+                        inbox,
+                        metrics,
+                        LaneRaces::fail);
         writer.add(job(1));
         lane.runDue();
 
@@ -155,6 +165,7 @@ public final class LaneRaces {
         var applier =
                 new Applier<>(
                         setup,
+                        new VersionGate(setup, Charter.NONE),
                         RestoredState.of(setup, EntryId.NONE).state(),
                         new SnapshotBuilder(
                                 setup.environment().snapshots(), SnapshotPolicy.DEFAULT, _ -> {}),

@@ -3,7 +3,9 @@ package io.balsa.raft.log.snapshot.file;
 import static io.balsa.raft.log.snapshot.file.SnapshotFormat.corruption;
 
 import io.balsa.base.disk.DiskFile;
+import io.balsa.raft.core.Charter;
 import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.log.CharterFormat;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.SnapshotId;
@@ -13,7 +15,7 @@ import io.balsa.raft.model.MembershipEntry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// The beginning of a snapshot file: its entry and membership.
+/// The beginning of a snapshot file: its entry, membership and charter.
 ///
 /// @param after see [SnapshotId]
 /// @param expectedBytes the size of the content, if it is being received; otherwise [#UNKNOWN]
@@ -26,6 +28,9 @@ record SnapshotHeader(
     private static final int FIXED_BYTES = 80;
     private static final int PAGE_BYTES = 4096;
     private static final int SUM_OFFSET = 12;
+
+    /// The version of a header in which a charter follows the membership.
+    private static final int CHARTER_VERSION = SnapshotFormat.VERSION + 1;
 
     /// Larger than any membership.
     private static final int BYTES_MAX = 64 << 20;
@@ -52,15 +57,22 @@ record SnapshotHeader(
     /// The whole header. Its size is a multiple of a page.
     ByteBuffer encoded() {
         var membership = MembershipFormat.encode(metadata.membership().membership());
-        var size = (FIXED_BYTES + membership.remaining() + PAGE_BYTES - 1) & -PAGE_BYTES;
+        var hasCharter = !metadata.charter().equals(Charter.NONE);
+        var used = FIXED_BYTES + membership.remaining() + (hasCharter ? CharterFormat.BYTES : 0);
+        var size = (used + PAGE_BYTES - 1) & -PAGE_BYTES;
         var bytes = ByteBuffer.allocate(size);
-        bytes.putLong(MAGIC).putInt(SnapshotFormat.VERSION).putInt(0).putInt(size);
+        bytes.putLong(MAGIC).putInt(hasCharter ? CHARTER_VERSION : SnapshotFormat.VERSION);
+        bytes.putInt(0).putInt(size);
         bytes.putInt(membership.remaining());
         bytes.putLong(metadata.last().term()).putLong(metadata.last().index());
         var place = metadata.membership().id();
         bytes.putLong(place.term()).putLong(place.index());
         bytes.putLong(expectedBytes).putInt(expectedChecksum).putLong(after);
-        bytes.position(FIXED_BYTES).put(membership).clear();
+        bytes.position(FIXED_BYTES).put(membership);
+        if (hasCharter) {
+            bytes.put(CharterFormat.encode(metadata.charter()));
+        }
+        bytes.clear();
         return bytes.putInt(SUM_OFFSET, SnapshotFormat.sum(bytes));
     }
 
@@ -90,11 +102,11 @@ record SnapshotHeader(
                 || sum != SnapshotFormat.sum(bytes.clear().putInt(SUM_OFFSET, 0))) {
             throw corruption(file.name(), "the snapshot header is corrupt");
         }
-        if (bytes.getInt(8) != SnapshotFormat.VERSION) {
+        if (bytes.getInt(8) != SnapshotFormat.VERSION && bytes.getInt(8) != CHARTER_VERSION) {
             throw new IOException(
                     ("%s has format version %d, but this version of Balsa reads"
                                     + " version %d: use the version that wrote it")
-                            .formatted(file.name(), bytes.getInt(8), SnapshotFormat.VERSION));
+                            .formatted(file.name(), bytes.getInt(8), CHARTER_VERSION));
         }
         return bytes.putInt(SUM_OFFSET, sum);
     }
@@ -102,7 +114,8 @@ record SnapshotHeader(
     /// Decodes a header.
     static SnapshotHeader decoded(ByteBuffer encoded, String file) throws CorruptSnapshotException {
         var length = encoded.getInt(20);
-        if (length < 0 || length > encoded.capacity() - FIXED_BYTES) {
+        var charterBytes = encoded.getInt(8) == CHARTER_VERSION ? CharterFormat.BYTES : 0;
+        if (length < 0 || length > encoded.capacity() - FIXED_BYTES - charterBytes) {
             throw corruption(file, "the snapshot header is corrupt");
         }
         var last = new EntryId(encoded.getLong(24), encoded.getLong(32));
@@ -113,8 +126,13 @@ record SnapshotHeader(
         }
         try {
             var membership = MembershipFormat.decode(encoded.slice(FIXED_BYTES, length));
+            var charter =
+                    charterBytes == 0
+                            ? Charter.NONE
+                            : CharterFormat.decode(
+                                    encoded.slice(FIXED_BYTES + length, charterBytes));
             return new SnapshotHeader(
-                    new SnapshotMetadata(last, new MembershipEntry(place, membership)),
+                    new SnapshotMetadata(last, new MembershipEntry(place, membership), charter),
                     after,
                     encoded.getLong(56),
                     encoded.getInt(64));
