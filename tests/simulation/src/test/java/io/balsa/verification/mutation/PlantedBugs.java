@@ -336,12 +336,10 @@ final class PlantedBugs {
                 new Case(
                         in(Simulator.RECOVERY),
                         LastCopiesStay.class,
-                        inKernel(
+                        inFile(
                                 "a damaged member gives up its data as soon as it has asked",
-                                "lifecycle/Rules",
-                                new Change(
-                                        "anyMatch(other -> isSource(other, disk, damage))",
-                                        "count() >= 0"))),
+                                LIBRARY + "log/repair/RecoveryRules.java",
+                                new Change("peers.stream().anyMatch(this::isSource)", "true"))),
                 new Case(
                         in(Simulator.RECOVERY),
                         OneHistoryServes.class,

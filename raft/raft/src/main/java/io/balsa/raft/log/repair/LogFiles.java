@@ -34,6 +34,11 @@ public interface LogFiles {
         return null;
     }
 
+    /// Null if this kind of log cannot be read in parts.
+    default @Nullable LogParts parts() {
+        return null;
+    }
+
     /// Replaces a corrupt log with an empty one, and quarantines its files. From then on, the
     /// ballot records that the member has lost data. After a crash in between, the log is either
     /// still corrupt or new.

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 /// it does no harm that they include entries that were truncated later.
 ///
 /// @param spans in the order in which they were written
-public record LogRemains(Disk disk, List<Span> spans) {
+public record LogRemains(Disk disk, List<Span> spans) implements LogParts.Entries {
     /// Consecutive entries of one term in one file.
     ///
     /// @param file or, for another member's span, where to get it
@@ -139,10 +139,8 @@ public record LogRemains(Disk disk, List<Span> spans) {
         }
     }
 
-    /// Consecutive entries of one term from `first` on: at least one, and no more once they have
-    /// `bytesMax` or reach `lastIndex`. Scans a whole segment.
-    ///
-    /// @throws IOException if `first` cannot be read
+    /// Scans a whole segment.
+    @Override
     public List<Entry> read(EntryId first, long lastIndex, long bytesMax) throws IOException {
         var files =
                 spans.stream()

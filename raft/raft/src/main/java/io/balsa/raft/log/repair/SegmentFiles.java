@@ -4,6 +4,7 @@ import io.balsa.base.disk.Disk;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.directory.QuarantinedFiles;
 import io.balsa.raft.log.segment.IntactEntries;
+import io.balsa.raft.log.segment.LogRewrite;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
@@ -20,7 +21,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /// The files of a [SegmentedLog].
 ///
 /// @param segmentBytes the size of new files
-public record SegmentFiles(Disk disk, int segmentBytes) implements LogFiles {
+public record SegmentFiles(Disk disk, int segmentBytes) implements LogFiles, LogParts {
     @Override
     public LogStore open() throws IOException {
         return SegmentedLog.open(disk, segmentBytes);
@@ -49,6 +50,42 @@ public record SegmentFiles(Disk disk, int segmentBytes) implements LogFiles {
                     }
                 });
         return found;
+    }
+
+    @Override
+    public LogParts parts() {
+        return this;
+    }
+
+    @Override
+    public LogRemains scan() throws IOException {
+        return LogRemains.scan(disk);
+    }
+
+    @Override
+    public boolean hasBallot() throws IOException {
+        return LogRewrite.hasBallot(disk);
+    }
+
+    @Override
+    public Rewrite rewrite(EntryId base) throws IOException {
+        var segments = new LogRewrite(disk, segmentBytes, base);
+        return new Rewrite() {
+            @Override
+            public void append(List<Entry> entries) throws IOException {
+                segments.append(entries);
+            }
+
+            @Override
+            public void finish() throws IOException {
+                segments.finish();
+            }
+
+            @Override
+            public void close() throws IOException {
+                segments.close();
+            }
+        };
     }
 
     @Override

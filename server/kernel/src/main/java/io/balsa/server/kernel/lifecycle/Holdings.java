@@ -1,8 +1,7 @@
 package io.balsa.server.kernel.lifecycle;
 
 import io.balsa.raft.RaftState;
-import io.balsa.raft.model.Ballot;
-import io.balsa.raft.model.EntryId;
+import io.balsa.raft.log.repair.Damage;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.net.Identity;
@@ -84,25 +83,4 @@ sealed interface Holdings {
             boolean hasAlarm,
             Set<MemberId> divergedFrom)
             implements Holdings {}
-
-    /// A log or a snapshot that is corrupt, truncated or missing.
-    ///
-    /// @param what a sentence
-    /// @param last the last entry that the member had, or [Ballot#UNKNOWN]
-    /// @param log what is intact; null if this kind of log cannot be read in parts
-    /// @param isRestorable whether it still has its ballot, and knows its last entry
-    record Damage(
-            Kind kind,
-            String what,
-            EntryId last,
-            JoinResponse.@Nullable Log log,
-            boolean isRestorable) {
-        enum Kind {
-            /// Only the snapshot is affected, and the log has all entries.
-            REPLAYABLE,
-            /// What is there is intact, but the end of the log is missing.
-            SHORT,
-            CORRUPT
-        }
-    }
 }

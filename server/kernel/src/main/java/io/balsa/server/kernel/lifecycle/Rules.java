@@ -8,14 +8,16 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static java.util.stream.Collectors.joining;
 
 import io.balsa.raft.RaftState;
+import io.balsa.raft.log.repair.Damage;
+import io.balsa.raft.log.repair.Damage.Kind;
+import io.balsa.raft.log.repair.LogPlan;
+import io.balsa.raft.log.repair.RecoveryRules;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.net.Identity;
-import io.balsa.server.kernel.lifecycle.Holdings.Damage;
-import io.balsa.server.kernel.lifecycle.Holdings.Damage.Kind;
 import io.balsa.server.kernel.lifecycle.Holdings.Empty;
 import io.balsa.server.kernel.lifecycle.Holdings.Running;
 import io.balsa.server.kernel.lifecycle.Holdings.Stopped;
@@ -481,36 +483,11 @@ record Rules(Intent intent, Survey survey) {
                         addresses, JoinRequest.newBuilder().setCaller(disk.description()).build());
     }
 
-    /// Whether another member can send all that the damaged one had. In a later term, that may be
-    /// another history, which shows once it has committed as much.
-    ///
-    /// A member that has quarantined its log counts only in an election in which all voters take
-    /// part. So without a leader, it does that only if it cannot restore its log.
-    private static boolean isSource(JoinResponse other, Stopped disk, Damage damage) {
-        var last = Survey.id(other.getLast());
-        var hasLeader =
-                other.getLeaderId() != 0 && other.getLeaderId() != disk.identity().member().value();
-        var committed = disk.description().getCommitted();
-        return (hasLeader || (damage.log() == null && last.compareTo(damage.last()) >= 0))
-                && (other.getCommitted().getIndex() >= committed.getIndex()
-                        || (last.term() == committed.getTerm()
-                                && last.index() >= committed.getIndex()));
-    }
-
+    /// The library's [RecoveryRules] decide, unless histories conflict or the operator has
+    /// forbidden repairs.
     private Decision ofDamaged(Stopped disk, Damage damage) {
         var self = disk.identity();
         var remedy = damage.kind() == Kind.SHORT ? FORCE : SALVAGE;
-        var own = damage.isRestorable() ? damage.log() : null;
-        var plan =
-                own == null
-                        ? null
-                        : LogPlan.of(
-                                damage.last(),
-                                own,
-                                survey.peersOf(self)
-                                        .filter(JoinResponse::hasLog)
-                                        .map(JoinResponse::getLog)
-                                        .toList());
         if (!survey.conflicts(disk.description()).isEmpty()) {
             return isOutvoted(disk.description(), disk.membership())
                     ? new Yield(hasLostWrites(self.member().value()))
@@ -521,26 +498,30 @@ record Rules(Intent intent, Survey survey) {
                                     + " other members, turn it on, or replace this member. If not:"
                                     + " %s")
                             .formatted(damage.what(), remedy));
-        } else if (survey.from(self.cluster()).anyMatch(other -> isSource(other, disk, damage))) {
-            return new Repair();
-        } else if (plan != null) {
-            return new Decision.Assemble(plan);
         }
-        var voters = disk.membership().voters();
-        var isAlone =
-                voters.isEmpty()
-                        ? intent.contacts().isEmpty()
-                        : voters.equals(Set.of(self.member()));
-        if (isAlone && survey.waitedNanos() >= LEADER_CALL_NANOS) {
-            return new Refuse(
-                    "%s Nothing was changed, and no other member has the data. %s"
-                            .formatted(damage.what(), remedy));
-        }
-        return new Wait(
-                ("%s Waiting for another member that has the data; nothing is changed until then."
-                                + " If no majority has it, start a member with intact data with"
-                                + " cluster.force_new. If there is none: %s")
-                        .formatted(damage.what(), remedy));
+        var rules =
+                new RecoveryRules(
+                        self.member(),
+                        disk.membership().voters(),
+                        Survey.id(disk.description().getCommitted()),
+                        !intent.contacts().isEmpty(),
+                        damage);
+        return switch (rules.decide(survey.peersOf(self).map(RepairMessages::peer).toList())) {
+            case RecoveryRules.Quarantine _ -> new Repair();
+            case RecoveryRules.Restore(var plan) -> new Decision.Assemble(plan);
+            // Its membership may have been lost too, so it waits for a leader's call.
+            case RecoveryRules.Stop _ when survey.waitedNanos() >= LEADER_CALL_NANOS ->
+                    new Refuse(
+                            "%s Nothing was changed, and no other member has the data. %s"
+                                    .formatted(damage.what(), remedy));
+            case RecoveryRules.Stop _, RecoveryRules.Wait _ ->
+                    new Wait(
+                            ("%s Waiting for another member that has the data; nothing is changed"
+                                            + " until then. If no majority has it, start a member"
+                                            + " with intact data with cluster.force_new. If there"
+                                            + " is none: %s")
+                                    .formatted(damage.what(), remedy));
+        };
     }
 
     // ---- A running member ----

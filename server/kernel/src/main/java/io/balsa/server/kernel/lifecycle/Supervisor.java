@@ -11,11 +11,15 @@ import io.balsa.base.text.PrintableText;
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.log.repair.LogFiles;
+import io.balsa.raft.log.repair.LogPlan;
+import io.balsa.raft.log.repair.LogRepair;
 import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.log.repair.StoredMember;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.net.Identity;
+import io.balsa.raft.node.recovery.GuardedLog;
 import io.balsa.server.kernel.lifecycle.Holdings.Empty;
 import io.balsa.server.kernel.lifecycle.Holdings.Running;
 import io.balsa.server.kernel.lifecycle.Holdings.Stopped;
@@ -330,7 +334,7 @@ public final class Supervisor {
         }
 
         private Opened open(Identity identity) throws Exception {
-            var directory = new Opened(platform.open(identity), intent.address());
+            var directory = new Opened(platform.open(identity));
             opened = directory;
             holdings = directory.read(identity);
             return directory;
@@ -419,7 +423,7 @@ public final class Supervisor {
                     take(survey);
                 }
                 case Repair _ -> {
-                    requireNonNull(opened).repair(requireNonNull(stopped().damage()));
+                    requireNonNull(opened).quarantine(requireNonNull(stopped().damage()));
                     holdings = opened.read(stopped().identity());
                     decide(Survey.NONE);
                 }
@@ -462,29 +466,30 @@ public final class Supervisor {
                         "{} There is no leader. Restoring that from what is intact on any member",
                         requireNonNull(stopped().damage()).what());
             }
-            requireNonNull(opened).close();
-            if (plan.lender() != null) {
-                opened.keepValues();
-            }
-            var repair = requireNonNull(opened.logRepair);
-            continueRepair(() -> repair.begin(plan, stopped().identity().cluster()));
+            continueRepair(() -> requireNonNull(opened).restore(plan));
         }
 
-        /// @param progress returns the next request; null once the repair is complete
-        private void continueRepair(Callable<@Nullable Ask> progress) throws Exception {
+        /// @param progress begins the repair, or passes a response to it
+        private void continueRepair(Callable<LogRepair> progress) throws Exception {
             var directory = requireNonNull(opened);
-            var repair = requireNonNull(directory.logRepair);
             var failure = "";
             try {
-                var ask = progress.call();
-                if (ask != null) {
+                var repair = progress.call();
+                var needed = repair.advance();
+                if (needed != null) {
                     listen();
                     survey(
-                            new Ask(
-                                    ask.addresses(),
-                                    ask.request().toBuilder().setTicket(tickets.own()).build()),
+                            RepairMessages.ask(
+                                    needed, stopped().identity().cluster(), tickets.own()),
                             survey ->
-                                    step(this, () -> continueRepair(() -> repair.accept(survey))));
+                                    step(
+                                            this,
+                                            () ->
+                                                    continueRepair(() -> {
+                                                        RepairMessages.accept(
+                                                                survey, needed, repair);
+                                                        return repair;
+                                                    })));
                     return;
                 }
             } catch (IOException e) {
@@ -504,7 +509,7 @@ public final class Supervisor {
 
         private void ask(Ask ask) throws Exception {
             var running = member;
-            askedTerm = running == null ? 0 : running.files.committed().term();
+            askedTerm = running == null ? 0 : running.files.record().committed().term();
             ask(ask, running != null && !hasAsked);
         }
 
@@ -580,7 +585,7 @@ public final class Supervisor {
             // The responses arrive while it starts.
             var greeting = Rules.greeting(intent, stopped());
             if (greeting != null) {
-                askedTerm = files.committed().term();
+                askedTerm = files.record().committed().term();
                 ask(greeting, true);
             }
             var running = platform.start(identity, start.initialMembers(), stores);
@@ -594,7 +599,7 @@ public final class Supervisor {
                             files,
                             predecessors,
                             stopped().description().getOrigin(),
-                            files.committed().index());
+                            files.record().committed().index());
             member = started;
             problem = "";
             tick(started);
@@ -605,11 +610,11 @@ public final class Supervisor {
 
         private void tick(Started running) {
             if (equals(attempt)) {
-                running.log.record();
+                running.log.advance();
                 step(this, running::recordPeerUrls);
                 step(this, this::recordVersion);
                 if (running.mayGiveUpQuarantined()) {
-                    step(this, requireNonNull(opened)::deleteQuarantined);
+                    step(this, requireNonNull(opened).stored()::deleteQuarantined);
                 }
                 clock.schedule(() -> tick(running), TICK_NANOS);
             }
@@ -643,7 +648,7 @@ public final class Supervisor {
                             .reduce(comparedTerm, Math::max);
             var isCurrent =
                     hasAsked
-                            && askedTerm == running.files.committed().term()
+                            && askedTerm == running.files.record().committed().term()
                             && (state.member().equals(state.leader())
                                     || comparedTerm >= state.term());
             return new Running(
@@ -693,8 +698,9 @@ public final class Supervisor {
                             && hasLeader(state)
                             && (state.member().equals(state.leader())
                                     || comparedTerm >= state.term())
-                            && running.files.committed().term() == state.term()
+                            && running.files.record().committed().term() == state.term()
                             && running.files
+                                            .record()
                                             .committed()
                                             .compareTo(survey.committed(self, running.describe(0)))
                                     >= 0;
@@ -718,7 +724,7 @@ public final class Supervisor {
             var known = running.log.lastCommitted(survey.committedEntries(running.identity));
             var recalled = own.toBuilder().addMilestones(Survey.entry(known)).build();
             if (!hearsPeers && (mayConflict || !survey.conflicts(recalled).isEmpty())) {
-                running.files.raiseCommitted(known);
+                running.files.record().raise(known);
             } else if (!mayConflict) {
                 // Its revision files were cut back to its snapshot, and may have had the last copy.
                 running.member.node().trigger().recallCommit(known);
@@ -795,9 +801,11 @@ public final class Supervisor {
 
         /// Serves a read of the log or the snapshot, if the caller is a damaged member.
         private @Nullable CompletableFuture<JoinResponse> lend(
-                JoinRequest request, LogRepair repair) {
+                JoinRequest request, StoredMember stored) {
             Callable<JoinResponse> read =
-                    () -> repair.serve(request, member == null ? null : member.snapshots);
+                    () ->
+                            RepairMessages.serve(
+                                    request, stored, member == null ? null : member.snapshots);
             if (tickets.isAccepted(request.getTicket())) {
                 return readLog(read);
             } else if (!ticketChecks.tryAcquire()) {
@@ -843,7 +851,7 @@ public final class Supervisor {
         @Nullable CompletableFuture<JoinResponse> serve(JoinRequest request, String caller) {
             var running = member;
             var directory = opened;
-            var repair = directory == null ? null : directory.logRepair;
+            var lender = directory == null ? null : directory.stored().lender();
             if (request.getAction() == Action.READ) {
                 var serves =
                         holdings instanceof Stopped disk
@@ -851,7 +859,9 @@ public final class Supervisor {
                                 && (running == null
                                         ? disk.damage() != null
                                         : !hasLeader(running.member.node().state()));
-                return repair == null || !serves ? null : lend(request, repair);
+                return directory == null || lender == null || !serves
+                        ? null
+                        : lend(request, directory.stored());
             } else if (request.getAction() != Action.DESCRIBE) {
                 return running == null
                         ? null
@@ -861,20 +871,27 @@ public final class Supervisor {
             } else if (running != null) {
                 var description = running.describe(request.getCaller().getMemberId());
                 var state = running.member.node().state();
-                if (!request.getWantsLog() || hasLeader(state) || repair == null) {
+                if (!request.getWantsLog() || hasLeader(state) || lender == null) {
                     return completedFuture(description);
                 }
                 return readLog(() ->
                         description.toBuilder()
-                                .setLog(repair.describe(state.lastEntry(), running.snapshots))
+                                .setLog(
+                                        RepairMessages.encode(
+                                                lender.describe(
+                                                        state.lastEntry(), running.snapshots),
+                                                intent.address()))
                                 .build());
             } else if (holdings instanceof Stopped disk && disk.damage() != null) {
                 var response =
                         disk.description().toBuilder()
                                 .mergeFrom(error("its data is damaged"))
                                 .setTicketHash(tickets.ownHash());
-                var log = requireNonNull(disk.damage()).log();
-                return completedFuture((log == null ? response : response.setLog(log)).build());
+                var intact = requireNonNull(disk.damage()).intact();
+                if (intact != null) {
+                    response.setLog(RepairMessages.encode(intact, intent.address()));
+                }
+                return completedFuture(response.build());
             }
             var now = holdings;
             var origin = now instanceof Stopped disk ? disk.description().getOrigin() : 0;
@@ -937,9 +954,10 @@ public final class Supervisor {
             var state = member.node().state();
             var leader = NotAMember.isRemoved(state) ? null : state.leader();
             var committed = state.committed();
+            var last = log.committed(state);
             var description =
                     member.joins().list(state.membership()).toBuilder()
-                            .mergeFrom(log.history(identity, state))
+                            .mergeFrom(files.history(identity, last, log.milestones(last)).build())
                             .setLeaderId(leader == null ? 0 : leader.value())
                             .setIsForming(
                                     state.logTrust() == LogTrust.UNPROVEN
@@ -953,7 +971,7 @@ public final class Supervisor {
             if (state.logTrust() == LogTrust.PROVEN && state.membership().isVoter(state.member())) {
                 description
                         .setLast(Survey.entry(state.lastEntry()))
-                        .addAllTermStarts(log.termStarts());
+                        .addAllTermStarts(RepairMessages.encode(log.termStarts()));
             }
             return description.build();
         }

@@ -3,9 +3,12 @@ package io.balsa.server.kernel.lifecycle;
 import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.joining;
 
+import io.balsa.raft.log.repair.CommitRecord;
+import io.balsa.raft.log.repair.Inventory;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.net.Identity;
+import io.balsa.raft.node.recovery.GuardedLog;
 import io.balsa.server.kernel.lifecycle.Rules.Decision;
 import io.balsa.server.kernel.lifecycle.Supervisor.PeerNetwork;
 import io.balsa.server.kernel.membership.Address;
@@ -153,9 +156,9 @@ record Survey(
             response.getMembersList().forEach(member -> MemberId.of(member.getId()));
             var _ = List.of(id(response.getLast()), id(response.getCommitted()));
 
-            if (response.getMilestonesCount() > RecoveryFiles.MILESTONES_MAX
+            if (response.getMilestonesCount() > CommitRecord.MILESTONES_MAX
                     || response.getTermStartsCount() > GuardedLog.TERM_STARTS_MAX
-                    || response.getLog().getSpansCount() > LogRepair.SPANS_MAX) {
+                    || response.getLog().getSpansCount() > Inventory.SPANS_MAX) {
                 return "invalid response: it is too long";
             } else if (response.hasLog()) {
                 var _ =

@@ -281,7 +281,10 @@ public final class Salvage {
         }
         var committed = 0L;
         for (var source : sources) {
-            committed = Math.max(committed, new RecoveryFiles(source.recovery).committed().index());
+            committed =
+                    Math.max(
+                            committed,
+                            new RecoveryFiles(source.recovery).record().committed().index());
         }
         if (committed > last.index()) {
             bridge("%d to %d".formatted(last.index() + 1, committed), log, sources);

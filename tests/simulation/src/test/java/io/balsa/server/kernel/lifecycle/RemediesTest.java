@@ -233,7 +233,7 @@ class RemediesTest {
         assertThat(intact.refusal()).contains("writes are lost");
         assertThat(http.get(others.getFirst(), "/cluster/health")).doesNotContain("WRITES_LOST");
         intact.disk().powerOn();
-        new RecoveryFiles(intact.recoveryDisk()).forgetCommitted();
+        new RecoveryFiles(intact.recoveryDisk()).record().forget();
 
         members.cluster().cutJoinRequests((_, _) -> false);
         intact.start();

@@ -1,16 +1,13 @@
-package io.balsa.server.kernel.lifecycle;
+package io.balsa.raft.log.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.balsa.base.disk.FileDisk;
-import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogWrite;
-import io.balsa.server.kernel.membership.Address;
-import io.balsa.wire.v1.JoinRequest;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 
-class LogRepairTest {
+class LogLenderTest {
     @TempDir private Path directory;
 
     /// Without a leader its last entry never changes, but it may still purge its log.
@@ -33,14 +30,13 @@ class LogRepairTest {
             var entry = new Entry(id, Entry.Kind.COMMAND, ByteBuffer.allocate(1));
             log.write(new LogWrite(null, 0, List.of(entry)));
         }
-        var repair = new LogRepair(files, disk, Address.parse("127.0.0.1:2380"));
+        var lender = new LogLender(files, disk);
         var snapshots = DiskSnapshots.inMemory();
-        assertThat(repair.describe(id, snapshots).getSpansList()).hasSize(1);
+        assertThat(lender.describe(id, snapshots).spans()).hasSize(1);
         disk.delete("0000000001.log");
 
-        var request = JoinRequest.newBuilder().setFirst(Survey.entry(id)).setLastIndex(1).build();
-        assertThatIOException().isThrownBy(() -> repair.serve(request, snapshots));
+        assertThatIOException().isThrownBy(() -> lender.entries(id, 1));
 
-        assertThat(repair.describe(id, snapshots).getSpansList()).isEmpty();
+        assertThat(lender.describe(id, snapshots).spans()).isEmpty();
     }
 }

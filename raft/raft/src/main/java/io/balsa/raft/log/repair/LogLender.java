@@ -1,0 +1,87 @@
+package io.balsa.raft.log.repair;
+
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.base.disk.Disk;
+import io.balsa.raft.log.snapshot.SnapshotStore;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.model.EntryId;
+import io.balsa.raft.spi.Entry;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/// Shows and serves what is intact of a member's log and snapshot, for the [LogPlan] of any member.
+/// Blocks on the disk. Not thread-safe.
+public final class LogLender {
+    private static final int BATCH_BYTES = 1 << 20;
+
+    private final LogParts log;
+    private final Disk snapshots;
+
+    private LogParts.@Nullable Entries scanned;
+    private EntryId scannedAt = EntryId.NONE;
+
+    public LogLender(LogParts log, Disk snapshots) {
+        this.log = log;
+        this.snapshots = snapshots;
+    }
+
+    /// What a member that is not running has. Verifies its snapshot.
+    Inventory describeDamaged() throws IOException {
+        forget();
+        try (var store =
+                MemberStores.hasIntactSnapshot(snapshots)
+                        ? DiskSnapshots.open(snapshots)
+                        : DiskSnapshots.inMemory()) {
+            return describe(EntryId.NONE, store);
+        }
+    }
+
+    /// The files have changed.
+    void forget() {
+        scanned = null;
+    }
+
+    /// @param last the end of the log, which is scanned again once that has changed
+    public Inventory describe(EntryId last, SnapshotStore store) throws IOException {
+        if (scanned == null || !last.equals(scannedAt)) {
+            scanned = log.scan();
+            scannedAt = last;
+        }
+        var spans = scanned.spans();
+        try (var latest = store.open()) {
+            return new Inventory(
+                    spans.subList(Math.max(0, spans.size() - Inventory.SPANS_MAX), spans.size()),
+                    latest == null ? null : new Inventory.Snapshot(latest.id(), latest.metadata()));
+        }
+    }
+
+    /// A batch of consecutive entries of one term, from `first` to at most `lastIndex`.
+    public List<Entry> entries(EntryId first, long lastIndex) throws IOException {
+        var source = scanned != null ? scanned : log.scan();
+        scanned = null; // If the read fails, the log may have been purged since the scan.
+        var entries = source.read(first, lastIndex, BATCH_BYTES);
+        scanned = source;
+        return entries;
+    }
+
+    /// A batch of the latest snapshot's content.
+    ///
+    /// @param store null unless the member is running
+    public ByteBuffer snapshotBytes(long position, @Nullable SnapshotStore store)
+            throws IOException {
+        try (var own = store == null ? DiskSnapshots.open(snapshots) : null;
+                var latest = (own != null ? own : requireNonNull(store)).open()) {
+            if (latest == null) {
+                throw new IOException("it has no snapshot");
+            }
+            var content = ByteBuffer.allocate((int) Math.min(BATCH_BYTES, latest.id().bytes()));
+            latest.read(position, content);
+            return content.flip();
+        }
+    }
+}
