@@ -101,6 +101,7 @@ nav:
       - docs/embed/README.md
       - docs/embed/guide.md
       - docs/embed/many-groups.md
+      - docs/embed/disk-space.md
       - docs/embed/member.md
       - docs/embed/openraft-names.md
   - Design:

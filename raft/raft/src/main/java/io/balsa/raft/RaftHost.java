@@ -117,6 +117,9 @@ public interface RaftHost<R> extends AutoCloseable {
     /// A summary of all replicas. Takes time in proportion to their number.
     HostStatus status();
 
+    /// The space on the disk that all replicas share.
+    DiskSpace diskSpace();
+
     /// Listens to every replica, now and in future, like [RaftNode#listen]. The listener is called
     /// concurrently for different groups.
     Subscription listen(Consumer<RaftState> listener);

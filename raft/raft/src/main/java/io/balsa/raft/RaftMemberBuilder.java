@@ -20,6 +20,7 @@ import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.snapshot.SnapshotArchive;
+import io.balsa.raft.node.space.SharedDisk;
 import io.balsa.raft.spi.LogStore;
 
 import org.jspecify.annotations.Nullable;
@@ -164,10 +165,14 @@ public final class RaftMemberBuilder<R> extends HostBuilder<RaftMemberBuilder<R>
                         network.transport(),
                         new SplittableRandom(),
                         Observer.NONE);
-        return Node.start(
-                customize(
-                        settings.setup(self, GroupId.FIRST, first, environment, adapted),
-                        directory));
+        var setup = settings.setup(self, GroupId.FIRST, first, environment, adapted);
+        if (directory != null && !isInMemory) {
+            setup =
+                    setup.withDisk(
+                            new SharedDisk(
+                                    directory.lazyDisk("space"), SegmentedLog.SEGMENT_BYTES));
+        }
+        return Node.start(customize(setup, directory));
     }
 
     private Stores openStores(

@@ -71,6 +71,9 @@ public interface RaftNode<R> {
     /// member that differs from a majority stops: see [#termination].
     SortedSet<MemberId> divergedFrom();
 
+    /// The space on this member's disk. The replicas of a host share one.
+    DiskSpace diskSpace();
+
     /// Waits for a state of this member.
     Await await();
 

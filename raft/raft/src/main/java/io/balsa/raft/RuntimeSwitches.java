@@ -17,6 +17,10 @@ public interface RuntimeSwitches {
     /// for more, such as the state machine. An explicit promotion still works.
     void promote(boolean isOn);
 
+    /// Sets whether this member processes the messages of other members. Without them, it neither
+    /// votes nor follows a leader, so nobody else can change its data.
+    void receive(boolean isOn);
+
     /// Sets whether this member measures stage latencies , which `balsa-raft-micrometer` reports.
     /// Off by default. The cost is small, and per batch rather than per entry.
     void stages(boolean isOn);

@@ -74,7 +74,7 @@ class CorruptDataTest {
         corrupt.disk().limitCapacity(0);
         members.advance(Duration.ofSeconds(5));
 
-        assertThat(corrupt.running().kernel().upkeep().space().isNearlyFull()).isTrue();
+        assertThat(corrupt.running().kernel().node().diskSpace().isNearlyFull()).isTrue();
         assertThat(corrupt.disk().list().stream().anyMatch(name -> name.endsWith(".damaged")))
                 .isEqualTo(isCutOff);
     }

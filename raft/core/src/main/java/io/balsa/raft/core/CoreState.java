@@ -161,7 +161,9 @@ final class CoreState {
 
     void set(Switches switches) {
         this.switches = switches;
-        readiness = new Readiness(readiness.priority(), applies(), switches.promote());
+        readiness =
+                new Readiness(
+                        readiness.priority(), applies(), switches.promote(), readiness.roomBytes());
     }
 
     Readiness readiness() {
@@ -174,7 +176,14 @@ final class CoreState {
     }
 
     void setApplies(boolean applies) {
-        readiness = new Readiness(readiness.priority(), applies, switches.promote());
+        readiness =
+                new Readiness(
+                        readiness.priority(), applies, switches.promote(), readiness.roomBytes());
+    }
+
+    void setRoom(long bytes) {
+        check(bytes >= 0, "room is not negative");
+        readiness = new Readiness(readiness.priority(), applies(), switches.promote(), bytes);
     }
 
     DiskState disk() {

@@ -93,6 +93,10 @@ public sealed interface Event {
     /// This member's disk stopped accepting writes, or accepts them again.
     record DiskChanged(DiskState disk) implements Event {}
 
+    /// This member's disk has room for `bytes` more of payload, or [Readiness#AMPLE_ROOM]. Its
+    /// responses tell the leader, which keeps no more than that in flight.
+    record RoomChanged(long bytes) implements Event {}
+
     /// This member's state machine has stopped keeping up, or does so again. A member that does not
     /// apply still replicates and votes. It is not promoted, gets no leadership, and hands over its
     /// own if a healthy voter exists.

@@ -128,7 +128,12 @@ final class Progress {
         sentStamp = stamp;
     }
 
+    /// A follower without room would drop the entries. Its next response to a heartbeat says when
+    /// that has changed.
     boolean isReadyFor(long bytes, Limits limits) {
+        if (bytes > 0 && readiness.roomBytes() == 0) {
+            return false;
+        }
         return switch (phase) {
             case PROBING -> !isProbeSent;
             case REPLICATING -> hasCapacityFor(bytes, limits);
@@ -141,7 +146,8 @@ final class Progress {
     private boolean hasCapacityFor(long bytes, Limits limits) {
         return inFlight.isEmpty()
                 || (inFlight.size() < limits.inFlightMessagesMax()
-                        && inFlight.bytes() + bytes <= limits.inFlightBytesMax());
+                        && inFlight.bytes() + bytes
+                                <= Math.min(limits.inFlightBytesMax(), readiness.roomBytes()));
     }
 
     /// Whether the point where the logs match is known.

@@ -95,6 +95,7 @@ public final class Raft {
             case Event.CommitRecalled(var entry) -> followerReplication.recall(entry);
             case Event.HeartbeatRequested() -> onHeartbeatRequested();
             case Event.DiskChanged(var disk) -> onDiskChanged(disk);
+            case Event.RoomChanged(var bytes) -> state.setRoom(bytes);
             case Event.ApplyChanged(var applies) -> state.setApplies(applies);
             case Event.RecoveryForced(var change) -> onRecoveryForced(change);
             case Event.SwitchesSet(var switches) -> state.set(switches);

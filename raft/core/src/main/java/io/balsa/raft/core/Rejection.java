@@ -27,8 +27,8 @@ public sealed interface Rejection {
     /// The leader's disk is full. Reads still work, and writes will when there is space.
     record DiskFull() implements Rejection {}
 
-    /// The leader's disk has stalled. Reads still work, and writes resume when it recovers or
-    /// another member leads.
+    /// The leader's disk has stalled, or has no room until space has been freed. Reads still work,
+    /// and writes resume when it recovers or another member leads.
     record DiskStalled() implements Rejection {}
 
     /// The logs on the host have reached their limit, and this group's is above its share.

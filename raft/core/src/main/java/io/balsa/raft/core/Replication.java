@@ -39,7 +39,7 @@ final class Replication {
     private void sendEntries(MemberId member, Progress follower, long stamp) {
         var last = followers.lastIndexFor(member);
         while (follower.wantsProbe() || follower.next() <= last) {
-            var batch = Batch.startingAt(follower.next(), last, state);
+            var batch = Batch.startingAt(follower.next(), last, follower.readiness(), state);
             if (!follower.isReadyFor(batch.bytes(), state.config().limits())) {
                 return;
             }
@@ -56,14 +56,15 @@ final class Replication {
 
     /// The entries of one message.
     private record Batch(long lastIndex, long bytes) {
-        static Batch startingAt(long first, long last, CoreState state) {
+        static Batch startingAt(long first, long last, Readiness readiness, CoreState state) {
             var limits = state.config().limits();
             var end = Math.min(last, first + limits.messageEntriesMax() - 1);
+            var bytesMax = Math.min(limits.messageBytesMax(), readiness.roomBytes());
             var bytes = 0L;
             var index = first;
             while (index <= end) {
                 var size = state.log().bytesAt(index);
-                if (bytes + size > limits.messageBytesMax() && index > first) {
+                if (bytes + size > bytesMax && index > first) {
                     break;
                 }
                 bytes += size;

@@ -1,5 +1,6 @@
 package io.balsa.raft.model;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /// Consecutive entries, without payloads. This is all that the protocol needs. A slice of a million
@@ -70,6 +71,24 @@ public record LogSlice(
             term = start.term();
         }
         return term;
+    }
+
+    /// The entries after `afterIndex` and up to `throughIndex`, which must lie within this slice.
+    public LogSlice part(long afterIndex, long throughIndex) {
+        require(afterIndex < throughIndex && throughIndex <= lastIndex, "a part is not empty");
+        var starts = new ArrayList<EntryId>();
+        starts.add(new EntryId(termAt(afterIndex + 1), afterIndex + 1));
+        termStarts.stream()
+                .filter(start -> start.index() > afterIndex + 1 && start.index() <= throughIndex)
+                .forEach(starts::add);
+        return new LogSlice(
+                new EntryId(termAt(afterIndex), afterIndex),
+                starts,
+                throughIndex,
+                memberships.stream()
+                        .filter(entry ->
+                                entry.index() > afterIndex && entry.index() <= throughIndex)
+                        .toList());
     }
 
     @Override

@@ -62,6 +62,20 @@ class ReadinessTest {
     }
 
     @Test
+    void aFollowerIsSentNoMoreThanItHasRoomFor() {
+        report(TWO, 2, new Readiness(100, true, true, 0));
+        leader.forget();
+
+        leader.step(new Event.Proposed(1, 1, 10, 0));
+        assertThat(progress(TWO).inFlightMessages()).isZero();
+
+        report(TWO, 2, new Readiness(100, true, true, 25));
+        leader.step(new Event.Proposed(2, 1, 10, 0));
+        leader.step(new Event.Proposed(3, 1, 10, 0));
+        assertThat(progress(TWO).inFlightBytes()).isEqualTo(20);
+    }
+
+    @Test
     void aTransferPrefersTheHigherPriority() {
         report(TWO, 2, new Readiness(0, true, true));
         report(THREE, 2, new Readiness(1, true, true));

@@ -233,6 +233,11 @@ public final class FileDisk implements Disk {
 
     @Override
     public long freeBytes() {
+        return freeBytes(directory);
+    }
+
+    /// The free space on the disk of `directory`; `Long.MAX_VALUE` if it is unknown.
+    public static long freeBytes(Path directory) {
         var file = directory.toFile();
         var bytes = file.getUsableSpace();
         return bytes == 0 && file.getTotalSpace() == 0 ? Long.MAX_VALUE : bytes;

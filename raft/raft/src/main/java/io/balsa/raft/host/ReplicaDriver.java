@@ -8,6 +8,7 @@ import io.balsa.raft.node.limit.QueueBudget;
 import io.balsa.raft.node.limit.TransferQuota;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
+import io.balsa.raft.node.space.SharedDisk;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,6 +57,11 @@ public final class ReplicaDriver implements NodeDriver {
     @Override
     public Hooks attach(RaftSetup<?> setup, Controls loop) {
         return new ReplicaHooks(setup, replica, loop);
+    }
+
+    @Override
+    public SharedDisk disk() {
+        return shared.disk();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.balsa.base.thread.Callbacks;
 import io.balsa.base.thread.FailFastRuntime;
 import io.balsa.base.thread.Lane;
 import io.balsa.base.thread.LaneRuntime;
+import io.balsa.raft.DiskSpace;
 import io.balsa.raft.HostStatus;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftHost;
@@ -48,9 +49,10 @@ import java.util.function.Supplier;
 /// [PeerMessage.Routed], so the transport batches them per host. The only other messages are the
 /// [Ping] and those of a [QuorumCheck].
 ///
-/// **Lanes.** Besides those of its replicas, a host has five: `groups` runs the event loops, `log`
+/// **Lanes.** Besides those of its replicas, a host has six: `groups` runs the event loops, `log`
 /// writes and syncs for all groups, `control` starts and stops replicas, `peers` sends pings and
-/// tells the replicas when a host fails or returns, and `balancer` transfers leadership.
+/// tells the replicas when a host fails or returns, `balancer` transfers leadership, and `space`
+/// measures the disk.
 ///
 /// **Failures.** A replica that fails stops alone. If the shared log fails, the whole host stops,
 /// so that the other hosts notice and replace its quiescent leaders too.
@@ -166,6 +168,11 @@ public final class RunningHost<R> implements RaftHost<R> {
                 shared.budgets().logBytes(),
                 replicas.failures(),
                 peers().liveHosts());
+    }
+
+    @Override
+    public DiskSpace diskSpace() {
+        return shared.disk();
     }
 
     // ---- Operations ----

@@ -3,7 +3,9 @@ package io.balsa.raft.host;
 import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.limit.Permits;
+import io.balsa.raft.node.space.SharedDisk;
 
+import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// What the replicas of a host share.
@@ -19,10 +21,15 @@ record Shared(
         PeerTransport.Link link,
         Peers peers,
         HostBudgets budgets,
+        SharedDisk disk,
         Permits creations,
         AtomicInteger leaders) {
-    static Shared of(
-            HostSetup<?> setup, LaneRuntime runtime, PeerTransport.Link link, Peers peers) {
+    static Shared of(HostSetup<?> setup, LaneRuntime runtime, PeerTransport.Link link, Peers peers)
+            throws IOException {
+        var environment = setup.environment();
+        var disk =
+                new SharedDisk(environment.disk().directory("space"), environment.segmentBytes());
+        environment.resources().add(disk).start(runtime);
         var options = setup.options();
         return new Shared(
                 runtime,
@@ -31,6 +38,7 @@ record Shared(
                 link,
                 peers,
                 new HostBudgets(options),
+                disk,
                 new Permits(options.electionsMax()),
                 new AtomicInteger());
     }

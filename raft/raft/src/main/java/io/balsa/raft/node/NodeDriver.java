@@ -10,6 +10,7 @@ import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.node.limit.QueueBudget;
 import io.balsa.raft.node.limit.TransferQuota;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
+import io.balsa.raft.node.space.SharedDisk;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,6 +29,9 @@ import org.slf4j.Logger;
 public interface NodeDriver {
     /// Connects the driver to the member's event loop. Called once, before the first iteration.
     Hooks attach(RaftSetup<?> setup, Controls loop);
+
+    /// The owner of the disk that the member's files are on.
+    SharedDisk disk();
 
     /// The logger for events that an operator should see.
     default MemberLogger logger(Logger usual) {
@@ -169,7 +173,7 @@ public interface NodeDriver {
         /// The memory of the cached entries.
         long cachedBytes();
 
-        /// The memory of the commands that wait for the leader or for the state machine.
+        /// The memory of the commands that wait for the leader, for room or for the state machine.
         long waitingBytes();
 
         /// Evicts all entries that can be read from disk instead.

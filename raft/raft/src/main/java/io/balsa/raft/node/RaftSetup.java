@@ -15,6 +15,7 @@ import io.balsa.raft.node.machine.CheckedStateMachine;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.options.SnapshotOptions;
+import io.balsa.raft.node.space.SharedDisk;
 import io.balsa.raft.spi.LogStore;
 
 import org.jspecify.annotations.Nullable;
@@ -175,6 +176,20 @@ public record RaftSetup<R>(
                         environment.random,
                         environment.observer,
                         environment.driver);
+        return with(nodeLimits, options, snapshots, changed, machine);
+    }
+
+    /// Returns a copy for a member that is alone on `disk`, which is closed with it.
+    public RaftSetup<R> withDisk(SharedDisk disk) {
+        var changed =
+                new Environment(
+                        environment.runtime,
+                        environment.store,
+                        environment.snapshots,
+                        environment.transport,
+                        environment.random,
+                        environment.observer,
+                        new StandaloneDriver(disk));
         return with(nodeLimits, options, snapshots, changed, machine);
     }
 

@@ -2,6 +2,7 @@ package io.balsa.raft.node;
 
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.Timing;
+import io.balsa.raft.node.space.SharedDisk;
 
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -9,8 +10,31 @@ import java.util.function.LongSupplier;
 /// Drives a member that shares nothing. Its own limits bound it, and its group's heartbeats are all
 /// that it knows of its peers.
 public final class StandaloneDriver implements NodeDriver {
+    private final SharedDisk disk;
+
+    /// For a member whose disk is not watched.
+    public StandaloneDriver() {
+        this(SharedDisk.unlimited());
+    }
+
+    /// @param disk started and closed with the member
+    public StandaloneDriver(SharedDisk disk) {
+        this.disk = disk;
+    }
+
+    @Override
+    public SharedDisk disk() {
+        return disk;
+    }
+
+    @Override
+    public void close() {
+        disk.close();
+    }
+
     @Override
     public Hooks attach(RaftSetup<?> setup, Controls loop) {
+        disk.start(setup.environment().runtime());
         return new CoreTimer(setup.timing(), loop.core()::deadline, loop::step);
     }
 

@@ -679,7 +679,9 @@ public final class DataDirectory implements AutoCloseable {
         @Override
         public long freeBytes() {
             var opened = disk;
-            return opened == null ? Long.MAX_VALUE : opened.freeBytes();
+            return opened == null
+                    ? FileDisk.freeBytes(requireNonNull(directory.getParent()))
+                    : opened.freeBytes();
         }
 
         @Override

@@ -21,7 +21,7 @@ import java.util.List;
 /// The new records say nothing that was not true before, so a crash at any point is harmless.
 ///
 /// Passes run while more than half of the journal is garbage, which bounds both the disk space and
-/// the rewritten bytes. On a full disk, they run while there is a segment of garbage.
+/// the rewritten bytes. On a nearly full disk, they run while there is a segment of garbage.
 ///
 /// A pass needs space before it frees any. The *reserve* is a file that holds this space. It is
 /// deleted when a pass or a deletion finds the disk full, and groups cannot write until it exists
@@ -31,6 +31,10 @@ final class JournalCleaner {
 
     /// One segment for entries that are all live, and one for the states.
     private static final int RESERVE_SEGMENTS = 2;
+
+    /// With less free space than this many segments, the groups' snapshots need that of the entries
+    /// that they replace.
+    private static final int SHORT_SEGMENTS = 8;
 
     /// What a step reads if the groups write little.
     private static final long STEP_BYTES_MIN = 1 << 20;
@@ -145,13 +149,18 @@ final class JournalCleaner {
 
     private boolean beginPass() {
         var garbage = journal.sealedBytes() - journal.liveBytes();
-        var garbageMin = isDiskFull ? segmentBytes : journal.liveBytes() + segmentBytes;
-        if (garbage < garbageMin || journal.firstSequence() > lastChange) {
+        if (garbage < segmentBytes
+                || journal.firstSequence() > lastChange
+                || (garbage < journal.liveBytes() + segmentBytes && !isDiskShort())) {
             return false;
         }
         next = journal.firstSequence();
         through = journal.lastSequenceToFree(4 * journal.stateBytes());
         return next <= through;
+    }
+
+    private boolean isDiskShort() {
+        return isDiskFull || disk.freeBytes() < (long) SHORT_SEGMENTS * segmentBytes;
     }
 
     /// New records for the entries of `records` that are still in use. Consecutive entries of a

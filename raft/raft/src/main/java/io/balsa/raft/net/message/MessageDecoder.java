@@ -244,11 +244,14 @@ public final class MessageDecoder {
                 readiness(response));
     }
 
-    private static Readiness readiness(Wire.Appended response) {
+    private static Readiness readiness(Wire.Appended response) throws MalformedFrame {
         return new Readiness(
                 ProtocolOptions.PRIORITY_MAX - response.getPriorityDeficit(),
                 !response.getNotApplying(),
-                !response.getDeclinesPromotion());
+                !response.getDeclinesPromotion(),
+                response.hasRoomBytes()
+                        ? nonNegative(response.getRoomBytes(), "room_bytes")
+                        : Readiness.AMPLE_ROOM);
     }
 
     private static DiskState disk(Wire.DiskState disk) throws MalformedFrame {

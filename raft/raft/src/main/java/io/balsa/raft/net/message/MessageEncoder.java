@@ -251,6 +251,9 @@ public final class MessageEncoder {
     }
 
     private static Wire.Appended.Builder with(Readiness readiness, Wire.Appended.Builder response) {
+        if (readiness.roomBytes() != Readiness.AMPLE_ROOM) {
+            response.setRoomBytes(readiness.roomBytes());
+        }
         return response.setPriorityDeficit(ProtocolOptions.PRIORITY_MAX - readiness.priority())
                 .setNotApplying(!readiness.applies())
                 .setDeclinesPromotion(!readiness.acceptsPromotion());

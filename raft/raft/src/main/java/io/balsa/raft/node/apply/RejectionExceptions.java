@@ -41,8 +41,7 @@ public final class RejectionExceptions {
                             "the leader's disk is full; free some space, then retry");
             case Rejection.DiskStalled() ->
                     new RaftException.NoLeader(
-                            "the leader's disk is stalled, and no other member can take over;"
-                                    + " retry shortly");
+                            "the leader's disk is stalled, or it is freeing space; retry shortly");
         };
     }
 

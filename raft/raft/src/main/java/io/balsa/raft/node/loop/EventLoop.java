@@ -27,8 +27,11 @@ import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.monitor.OperatorLog;
 import io.balsa.raft.node.monitor.RoundTrips;
 import io.balsa.raft.node.monitor.StageTimer;
+import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.read.PendingReads;
 import io.balsa.raft.node.read.StatePublisher;
+import io.balsa.raft.node.space.LogAccount;
+import io.balsa.raft.node.space.SharedDisk;
 import io.balsa.raft.node.version.VersionGate;
 import io.balsa.raft.spi.Entry;
 
@@ -103,6 +106,9 @@ final class EventLoop<R> {
     private final NodeDriver.Hooks driver;
     private final boolean measuresPeers;
     private final LogShortening shortening;
+    private final SharedDisk disk;
+    private final LogAccount space;
+    private final FollowerRoom room;
     private final DiskMonitor diskMonitor;
     private final ApplyMonitor applyMonitor;
     private final SlowLeadership slowLeadership;
@@ -156,7 +162,7 @@ final class EventLoop<R> {
         leaderWait = new LeaderWait<>(setup, raft, replies);
         proposals =
                 new PendingProposals<>(
-                        setup, raft, lanes, link, replies, leaderWait, this::rejectProposal);
+                        setup, raft, lanes, link, replies, leaderWait, this::admitProposal);
         reads = new PendingReads(lanes.applier(), replies);
         changes = new PendingChanges(setup.member(), raft, replies);
         forwardedChanges =
@@ -179,7 +185,12 @@ final class EventLoop<R> {
                 new DiskMonitor(
                         setup.member(), lanes.writer(), setup.timing().electionMinNanos(), logger);
         slowLeadership = new SlowLeadership(setup.timing(), raft, roundTrips, logger);
-        shortening = new LogShortening(setup.timing(), raft, lanes);
+        shortening = new LogShortening(setup, raft, lanes, inbox::wake);
+        disk = setup.environment().driver().disk();
+        space = disk.openAccount(statePublisher::state, inbox::wake);
+        room =
+                new FollowerRoom(
+                        space, setup.limits().inFlightBytesMax(), this::step, this::deliver);
         measuresPeers = !setup.environment().driver().watchesPeers();
         if (!measuresPeers) {
             metrics.ignoreLateHeartbeats();
@@ -235,6 +246,7 @@ final class EventLoop<R> {
         updateAddresses();
         driver.afterEffects(now);
         statePublisher.publish(now, pace.statusNanos(), apply, operatorLog);
+        reportSpace();
         driver.afterPublish(statePublisher.published());
         if (metrics.observesIterations()) {
             metrics.onIteration(
@@ -253,8 +265,13 @@ final class EventLoop<R> {
         retry.reads().forEach(query -> reads.add(query, false));
     }
 
-    private @Nullable Rejection rejectProposal() {
-        return driver.rejectProposal();
+    /// A leader without room rejects as if its disk were stalled, so that the commands wait and are
+    /// proposed again, on members of any version.
+    private @Nullable Rejection admitProposal(long bytes) {
+        var rejection = driver.rejectProposal();
+        return rejection == null && isLeader() && !space.take(bytes)
+                ? new Rejection.DiskStalled()
+                : rejection;
     }
 
     private void wakeApplier(NodeDriver.Pace pace) {
@@ -313,10 +330,18 @@ final class EventLoop<R> {
     }
 
     private void pollDisk() {
-        var disk = diskMonitor.poll(now);
-        if (disk != raft.disk()) {
-            step(new Event.DiskChanged(disk));
+        var writes = diskMonitor.poll(now);
+        if (writes != raft.disk()) {
+            step(new Event.DiskChanged(writes));
         }
+        if (space.isLong()) {
+            shortening.advance(now, disk.isNearlyFull(), this::step);
+        }
+    }
+
+    private void reportSpace() {
+        var bytes = log.sizes().entries() * NodeLimits.ENTRY_BYTES + log.sizes().bytes();
+        space.update(bytes, shortening.isTakingSnapshot(), raft.disk());
     }
 
     private void renewTermForCharter() {
@@ -503,18 +528,7 @@ final class EventLoop<R> {
                             "dropped a message from member {} whose entries do not match its"
                                     + " log range",
                             from);
-            case PeerMessage.Protocol(var protocol, var entries) -> {
-                if (raft.isImplausibleTerm(protocol.term())) {
-                    operatorLog.onImplausibleTerm(from, protocol.term(), raft.term(), now);
-                }
-                step(new Event.Received(from, protocol));
-                if (protocol instanceof Message.HeartbeatResponse response && measuresPeers) {
-                    slowLeadership.onResponse(response, now);
-                }
-                if (raft.term() == protocol.term() && from.equals(raft.leader())) {
-                    log.stage(entries); // Only the leader's entries can be appended.
-                }
-            }
+            case PeerMessage.Protocol protocol -> room.receive(from, protocol);
             case PeerMessage.Proposal proposal when proposal.term() < firstLedTerm -> {}
             case PeerMessage.ChangeRequest request
                     when request.term() < firstLedTerm
@@ -534,6 +548,20 @@ final class EventLoop<R> {
             case PeerMessage.Routed unused -> {}
             case PeerMessage.Labelled unused -> {}
             case PeerMessage.VersionCheck unused -> {}
+        }
+    }
+
+    private void deliver(MemberId from, PeerMessage.Protocol message) {
+        var protocol = message.message();
+        if (raft.isImplausibleTerm(protocol.term())) {
+            operatorLog.onImplausibleTerm(from, protocol.term(), raft.term(), now);
+        }
+        step(new Event.Received(from, protocol));
+        if (protocol instanceof Message.HeartbeatResponse response && measuresPeers) {
+            slowLeadership.onResponse(response, now);
+        }
+        if (raft.term() == protocol.term() && from.equals(raft.leader())) {
+            log.stage(message.entries()); // Only the leader's entries can be appended.
         }
     }
 
@@ -620,6 +648,7 @@ final class EventLoop<R> {
     void onStopped() {
         driver.close();
         statePublisher.publishStop();
+        space.close();
     }
 
     private final class DriverControls implements NodeDriver.Controls {
@@ -696,7 +725,7 @@ final class EventLoop<R> {
 
         @Override
         public long waitingBytes() {
-            return proposals.waitingBytes();
+            return proposals.waitingBytes() + room.refusedBytes();
         }
 
         @Override

@@ -33,7 +33,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /// Proposed commands, until their log position is known: those of local callers, those forwarded to
 /// the leader, and those that other members forwarded here. Runs on the event loop only, unless
@@ -62,7 +61,7 @@ final class PendingProposals<R> {
     private final Applier<R> applier;
     private final FutureCompleter replies;
     private final LeaderWait<R> leaderWait;
-    private final Supplier<@Nullable Rejection> admission;
+    private final Admission admission;
     private final ProposalBatcher batcher;
     private final PendingBytes unapplied = new PendingBytes();
 
@@ -94,6 +93,12 @@ final class PendingProposals<R> {
     private long forwardedEntries;
     private long forwardedBytes;
 
+    /// The last check of a proposal, before the core gets it.
+    interface Admission {
+        /// Why commands of this size cannot be taken now; null if they are.
+        @Nullable Rejection admit(long bytes);
+    }
+
     /// Commands of local callers.
     ///
     /// @param term only the leader of this term may accept them; 0 for any term
@@ -123,7 +128,6 @@ final class PendingProposals<R> {
     }
 
     /// @param link the link to other members
-    /// @param admission why no proposal may be taken now; null if it may
     PendingProposals(
             RaftSetup<R> setup,
             Raft raft,
@@ -131,7 +135,7 @@ final class PendingProposals<R> {
             PeerTransport.Link link,
             FutureCompleter replies,
             LeaderWait<R> leaderWait,
-            Supplier<@Nullable Rejection> admission) {
+            Admission admission) {
         this.admission = admission;
         this.leaderWait = leaderWait;
         this.setup = setup;
@@ -351,7 +355,7 @@ final class PendingProposals<R> {
         var rejection =
                 unapplied.bytes(applier.appliedIndex()) > limit
                         ? new Rejection.TooManyUnapplied(limit)
-                        : admission.get();
+                        : admission.admit(proposed.bytes());
         if (rejection == null) {
             core.accept(proposed);
         } else {

@@ -73,6 +73,7 @@ public final class RunningMember<R> {
     private final CompletableFuture<Void> termination = new CompletableFuture<>();
 
     private volatile boolean isListening;
+    private volatile boolean receives;
 
     private RunningMember(RaftSetup<R> given, EntryId applied) {
         runtime = new FailFastRuntime(given.environment().runtime(), this::fail);
@@ -145,12 +146,20 @@ public final class RunningMember<R> {
     /// Starts a member.
     ///
     /// @param applied see [Machine#applied]
-    public static <R> RunningMember<R> start(RaftSetup<R> setup, EntryId applied) {
+    /// @param receives see [#receive]
+    public static <R> RunningMember<R> start(
+            RaftSetup<R> setup, EntryId applied, boolean receives) {
         var runningMember = new RunningMember<>(setup, applied);
+        runningMember.receives = receives;
         runningMember.inbox.put(new Inbox.Item.Start<>());
         runningMember.lanes.snapshots().begin();
         runningMember.isListening = true;
         return runningMember;
+    }
+
+    /// Sets whether the messages of other members are processed, or dropped.
+    public void receive(boolean isOn) {
+        receives = isOn;
     }
 
     public RaftSetup<R> setup() {
@@ -452,7 +461,7 @@ public final class RunningMember<R> {
     private final class MessageReceiver implements PeerTransport.Receiver {
         @Override
         public void onMessage(MemberId from, PeerMessage message) {
-            if (!isListening) {
+            if (!isListening || !receives) {
                 return;
             }
             if (isUntimelySnapshot(from, message)) {

@@ -5,6 +5,7 @@ import io.balsa.base.thread.Callbacks;
 import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.Applied;
 import io.balsa.raft.Consistency;
+import io.balsa.raft.DiskSpace;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftMember;
 import io.balsa.raft.RaftState;
@@ -74,7 +75,14 @@ public final class Node<R> implements RaftMember<R> {
     /// @param setup with a [Machine]
     /// @param applied what that has returned from [Machine#applied]
     public static <R> Node<R> start(RaftSetup<R> setup, EntryId applied) {
-        return new Node<>(RunningMember.start(setup, applied));
+        return new Node<>(RunningMember.start(setup, applied, true));
+    }
+
+    /// Like [#start(RaftSetup)], but with [RuntimeSwitches#receive] off from the beginning.
+    public static <R> Node<R> startWithoutReceiving(RaftSetup<R> setup) {
+        var machine = Machine.of(setup.machine());
+        return new Node<>(
+                RunningMember.start(setup.withMachine(machine), machine.applied(), false));
     }
 
     // ---- Requests ----
@@ -154,6 +162,11 @@ public final class Node<R> implements RaftMember<R> {
     /// Whether the sender of `message` is known to belong to another group.
     public boolean isForeign(PeerMessage message) {
         return runningMember.gate().isForeign(PeerMessage.Label.of(message));
+    }
+
+    @Override
+    public DiskSpace diskSpace() {
+        return runningMember.setup().environment().driver().disk();
     }
 
     /// The counters of this member since its start.
@@ -296,6 +309,11 @@ public final class Node<R> implements RaftMember<R> {
             if (isOn != switches.promote()) {
                 set(new Switches(switches.elect(), switches.heartbeat(), isOn));
             }
+        }
+
+        @Override
+        public void receive(boolean isOn) {
+            runningMember.receive(isOn);
         }
 
         @Override

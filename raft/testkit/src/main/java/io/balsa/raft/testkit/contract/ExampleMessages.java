@@ -118,6 +118,8 @@ public final class ExampleMessages {
                         new Message.HeartbeatResponse(
                                 6, 70, 11, 12, DiskState.WRITABLE, new Readiness(0, false, true))),
                 protocol(new Message.Appended(6, 70, 11, 12, new Readiness(30, true, false))),
+                protocol(new Message.Appended(6, 70, 11, 12, new Readiness(30, true, true, 0))),
+                protocol(new Message.Appended(6, 70, 11, 12, new Readiness(30, true, true, 900))),
                 protocol(new Message.CommitNotice(6, 70)),
                 protocol(new Message.RequestReadIndex(6, 12, true, false)),
                 protocol(new Message.RequestReadIndex(6, 12, false, true)),

@@ -12,6 +12,7 @@ import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.machine.CheckedStateMachine;
 import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.member.Node;
+import io.balsa.raft.node.space.SharedDisk;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;
@@ -192,7 +193,8 @@ final class SimulatedMember<R> implements FaultTarget {
                                 registers::digest,
                                 group.trace(),
                                 group.checker()));
-        var setup = memberSetup.setup(id, initialMembership, world, observed);
+        var disk = new SharedDisk(machine.disk().directory("space"), SystemUnderTest.SEGMENT_BYTES);
+        var setup = memberSetup.setup(id, initialMembership, world, observed).withDisk(disk);
         try {
             return Node.start(setup);
         } catch (UncheckedIOException failure) {

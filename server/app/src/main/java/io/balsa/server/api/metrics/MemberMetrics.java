@@ -152,7 +152,7 @@ record MemberMetrics(Kernel member, StoreUsage usage, SnapshotChain snapshot) {
         out.gauge("storage_files", "Revision files.").set(files.files());
         out.gauge("storage_files_bytes", "Size of the revision files.").set(files.bytes());
         out.gauge("storage_disk_free_bytes", "Free disk space.")
-                .set(member.upkeep().space().freeBytes());
+                .set(member.node().diskSpace().freeBytes());
         out.gauge("storage_pins", "Readers that keep compacted values readable.").set(files.pins());
         out.gauge("storage_pinned_bytes", "Deleted files that readers hold open.")
                 .set(files.pinnedBytes());

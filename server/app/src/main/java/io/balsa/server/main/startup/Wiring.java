@@ -8,11 +8,13 @@ import io.balsa.kv.store.RequestValidation;
 import io.balsa.kv.store.model.KvLimits;
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.raft.Consistency;
+import io.balsa.raft.DiskSpace;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.Versions;
 import io.balsa.raft.node.member.Node;
+import io.balsa.raft.node.space.SharedDisk;
 import io.balsa.server.api.BuildInfo;
 import io.balsa.server.api.binding.OwnAddresses;
 import io.balsa.server.api.etcd.WatchResponses;
@@ -56,10 +58,10 @@ import io.balsa.server.kernel.snapshot.SnapshotRequests;
 import io.balsa.server.kernel.snapshot.SnapshotRequests.BackupFactory;
 import io.balsa.server.kernel.space.AutomaticCompaction;
 import io.balsa.server.kernel.space.CompactionLog;
-import io.balsa.server.kernel.space.DiskSpace;
 import io.balsa.server.kernel.space.EarlySnapshots;
 import io.balsa.server.kernel.space.QuotaReplication;
 import io.balsa.server.kernel.space.QuotaReplication.QuotaSizing;
+import io.balsa.server.kernel.space.RevisionSpace;
 import io.balsa.server.kernel.space.UpkeepTask;
 import io.balsa.server.kernel.store.ClusterVersion;
 import io.balsa.server.kernel.store.ReplicatedStore;
@@ -173,14 +175,19 @@ public final class Wiring {
                 raftSetup(config, replica, observed(environment.raft()))
                         .withVersions(environment.versions());
         var transport = new ReportTransport(raft.environment().transport());
-        var node = unlessStarted.add(Node.start(raft.withTransport(transport)));
+        var disk = new SharedDisk(replica.upkeep().disk(), replica.upkeep().fileBytes());
+        var revisionSpace = new RevisionSpace(replica.upkeep());
+        var _ = disk.register(revisionSpace);
+        var setup = raft.withTransport(transport).withDisk(disk);
+        var node =
+                unlessStarted.add(Node.startWithoutReceiving(setup)); // Until Kernel.listenToPeers.
         node.switches().elect(false); // Until Kernel.allowElections.
         node.switches().promote(false); // Until QuotaReplication has seen that the store fits.
 
         // Keys.
         var timeoutNanos = tuning.baseTimeoutNanos() + 2 * electionNanos;
         var deadlines = new RequestDeadlines(scheduler, timeoutNanos);
-        var store = new ReplicatedStore(node, replica, deadlines, storeOptions(raft, replica));
+        var store = new ReplicatedStore(node, replica, deadlines, storeOptions(raft, disk));
         var publication = new MemberPublication(store, scheduler);
         var version = new ClusterVersion(store, node.membership());
         RequestListener counts = metrics == null ? (_, _) -> {} : metrics.storeListener();
@@ -238,6 +245,7 @@ public final class Wiring {
         var upkeep =
                 new UpkeepTask(
                         replica.upkeep(),
+                        revisionSpace,
                         store,
                         node,
                         compactions,
@@ -246,8 +254,7 @@ public final class Wiring {
                         runtime);
         unlessStarted.<AutoCloseable>add(upkeep::close);
         var quota =
-                new QuotaReplication(
-                        store, () -> latest.quota(), upkeep, node.switches(), scheduler);
+                new QuotaReplication(store, () -> latest.quota(), disk, node.switches(), scheduler);
         var compaction =
                 AutomaticCompaction.start(
                         store,
@@ -257,7 +264,7 @@ public final class Wiring {
                         scheduler);
         EarlySnapshots.start(store, node.trigger(), raft.snapshots().policy(), scheduler);
         quota.start();
-        reloads.add(changed -> reloadSpace(changed.member(), store, upkeep));
+        reloads.add(changed -> reloadSpace(changed.member(), store, disk));
 
         // Health.
         var probes =
@@ -419,11 +426,11 @@ public final class Wiring {
                 observers);
     }
 
-    private ReplicatedStore.Options storeOptions(RaftSetup<LazyResult> raft, KvStore replica) {
+    private ReplicatedStore.Options storeOptions(RaftSetup<LazyResult> raft, DiskSpace disk) {
         return new ReplicatedStore.Options(
                 settings.requests().work(),
                 raft.options().hasLease() ? Consistency.LEASE : Consistency.LINEARIZABLE,
-                QuotaSizing.fit(settings.quota(), DiskSpace.measureCapacity(replica.upkeep())));
+                QuotaSizing.fit(settings.quota(), disk.capacityBytes()));
     }
 
     /// If only administrators may bootstrap a cluster, they are trusted to know that none exists.
@@ -460,12 +467,12 @@ public final class Wiring {
                         new KvLimits(bytesMax, changed.operationsMax(), changed.work()));
     }
 
-    private void reloadSpace(MemberSettings changed, ReplicatedStore store, UpkeepTask upkeep) {
+    private void reloadSpace(MemberSettings changed, ReplicatedStore store, DiskSpace disk) {
         store.reload(
                 changed.requests().work(),
                 changed.quota().equals(latest.quota())
                         ? store.initialQuota()
-                        : QuotaSizing.fit(changed.quota(), upkeep.space().capacityBytes()));
+                        : QuotaSizing.fit(changed.quota(), disk.capacityBytes()));
         latest = changed;
     }
 

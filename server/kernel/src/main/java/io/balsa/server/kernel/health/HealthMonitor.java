@@ -241,7 +241,7 @@ public final class HealthMonitor {
             measureStore();
         }
         aside.poll(() -> view(state), POLL_NANOS);
-        upkeep.onOthers(upkeep.space().isFull() ? view(state).supersedingBytes() : Long.MAX_VALUE);
+        upkeep.onOthers(upkeep.disk().isFull() ? view(state).supersedingBytes() : Long.MAX_VALUE);
         var view = state.member().equals(state.leader()) ? view(state) : null;
         var verdict = view == null ? null : assess(view);
         streaks = view == null ? Map.of() : view.nextStreaks(POLL_NANOS);
@@ -302,8 +302,8 @@ public final class HealthMonitor {
                         .setDamagedFiles(files.damaged().size())
                         .setFilesBytes(files.bytes());
         store.divergedFrom().forEach(other -> report.addDivergedFrom(other.value()));
-        if (upkeep.space().isNearlyFull()) {
-            report.setDiskFreeBytes(upkeep.space().freeBytes());
+        if (upkeep.disk().isNearlyFull()) {
+            report.setDiskFreeBytes(upkeep.disk().freeBytes());
         }
         checks.forEach(check -> check.describe(report));
         for (var certificate : certificates.get().entrySet()) {

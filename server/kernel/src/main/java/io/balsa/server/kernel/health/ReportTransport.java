@@ -17,11 +17,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Predicate;
 
-/// The transport of one Raft node, which also carries health reports. It drops the node's messages
-/// until [#admit]. Thread-safe.
+/// The transport of one Raft node, which also carries health reports. Thread-safe.
 public final class ReportTransport implements PeerTransport {
     /// A report takes a few hundred bytes, and the leader's about as much for each problem.
     private static final int REPORT_BYTES_MAX = 256 << 10;
@@ -35,18 +32,8 @@ public final class ReportTransport implements PeerTransport {
 
     private volatile @Nullable PeerReports reports;
 
-    private volatile @Nullable Predicate<PeerMessage> filter;
-
     public ReportTransport(PeerTransport transport) {
         this.transport = transport;
-    }
-
-    /// From now on, drops only the messages that `filter` refuses. The last of these is offered
-    /// again with its sender's next: it shows a leader what is missing, sooner than a timeout.
-    ///
-    /// @param filter must not block
-    public void admit(Predicate<PeerMessage> filter) {
-        this.filter = filter;
     }
 
     void deliverTo(PeerReports receiver) {
@@ -107,9 +94,6 @@ public final class ReportTransport implements PeerTransport {
 
     private final class ReportReceiver implements Receiver {
         private final Receiver node;
-        private final AtomicReference<@Nullable Refused> refused = new AtomicReference<>();
-
-        private record Refused(MemberId from, PeerMessage message) {}
 
         ReportReceiver(Receiver node) {
             this.node = node;
@@ -117,23 +101,10 @@ public final class ReportTransport implements PeerTransport {
 
         @Override
         public void onMessage(MemberId from, PeerMessage message) {
-            var admits = filter;
             if (message instanceof PeerMessage.Application(var content)) {
                 onReport(from, content);
-            } else if (admits != null) {
-                var last = refused.getAndSet(null);
-                if (last != null && last.from.equals(from)) { // Not if that may be dead.
-                    offer(from, last.message, admits);
-                }
-                offer(from, message, admits);
-            }
-        }
-
-        private void offer(MemberId from, PeerMessage message, Predicate<PeerMessage> admits) {
-            if (admits.test(message)) {
-                node.onMessage(from, message);
             } else {
-                refused.set(new Refused(from, message));
+                node.onMessage(from, message);
             }
         }
 

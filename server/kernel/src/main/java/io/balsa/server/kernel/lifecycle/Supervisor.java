@@ -917,7 +917,7 @@ public final class Supervisor {
         /// With less room than the others, it would fill its disk before they stop the puts. It
         /// could then not even store the compaction.
         boolean mayGiveUpQuarantined() {
-            return member.upkeep().space().isNearlyFull()
+            return member.node().diskSpace().isNearlyFull()
                     && member.node().state().logTrust() == LogTrust.PROVEN;
         }
 

@@ -72,7 +72,7 @@ public record Kernel(
 
     /// Lets it vote and follow a leader. Until then, no other member can change its data.
     public void listenToPeers() {
-        transport.admit(upkeep::admits);
+        node.switches().receive(true);
     }
 
     /// Lets it campaign. A sole voter leads at once, without waiting for an election timeout.

@@ -7,6 +7,7 @@ import io.balsa.kv.store.command.Command.SetQuota;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.raft.Consistency;
+import io.balsa.raft.DiskSpace;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.RuntimeSwitches;
 import io.balsa.raft.model.FollowerProgress.Phase;
@@ -51,7 +52,6 @@ public final class QuotaReplication {
 
     private final ReplicatedStore store;
     private final Supplier<Quota> settings;
-    private final UpkeepTask upkeep;
     private final DiskSpace disk;
     private final RuntimeSwitches switches;
     private final Scheduler clock;
@@ -69,13 +69,12 @@ public final class QuotaReplication {
     public QuotaReplication(
             ReplicatedStore store,
             Supplier<Quota> settings,
-            UpkeepTask upkeep,
+            DiskSpace disk,
             RuntimeSwitches switches,
             Scheduler clock) {
         this.store = store;
         this.settings = settings;
-        this.upkeep = upkeep;
-        this.disk = upkeep.space();
+        this.disk = disk;
         this.switches = switches;
         this.clock = clock;
         this.loggedBytes = store.initialQuota().bytes();
@@ -134,7 +133,7 @@ public final class QuotaReplication {
         var isCurrent =
                 awaitsPromotion
                         ? store.confirm(CONFIRM_TIMEOUT)
-                                .thenCompose(_ -> upkeep.measureSpace())
+                                .thenCompose(_ -> disk.measure())
                                 .handle((_, problem) -> problem == null)
                         : CompletableFuture.completedFuture(false);
         return isCurrent.thenCompose(mayPromote ->
@@ -198,12 +197,14 @@ public final class QuotaReplication {
         return Stream.concat(added, removed);
     }
 
-    /// The commands that mark absent voters, if that matters.
+    /// The commands that mark absent voters, if that matters. The count of a marked voter starts
+    /// again, because it may remove the mark before this leader's state shows that it is back.
     private Stream<SetQuota> absences(Map<MemberId, Quota> quotas, RaftState state) {
         absentPolls.keySet().retainAll(state.followers().keySet());
         state.followers()
                 .forEach((member, follower) -> {
-                    if (follower.progress().phase() == Phase.REPLICATING) {
+                    if (follower.progress().phase() == Phase.REPLICATING
+                            || quotas.getOrDefault(member, Quota.NONE).isAbsent()) {
                         absentPolls.remove(member);
                     } else {
                         absentPolls.merge(
@@ -213,12 +214,17 @@ public final class QuotaReplication {
         if (quotas.values().stream().noneMatch(Quota::isDiskFull)) {
             return Stream.empty();
         }
-        return quotas.entrySet().stream()
-                .filter(each -> state.membership().isVoter(each.getKey()))
-                .filter(each -> absentPolls.getOrDefault(each.getKey(), 0) == ABSENT_POLLS)
-                .filter(each ->
-                        !each.getValue().isAbsent() && !each.getValue().equals(Quota.UNKNOWN))
-                .map(each -> new SetQuota(each.getKey(), each.getValue().absent()));
+        var marks =
+                quotas.entrySet().stream()
+                        .filter(each -> state.membership().isVoter(each.getKey()))
+                        .filter(each -> absentPolls.getOrDefault(each.getKey(), 0) == ABSENT_POLLS)
+                        .filter(each ->
+                                !each.getValue().isAbsent()
+                                        && !each.getValue().equals(Quota.UNKNOWN))
+                        .map(each -> new SetQuota(each.getKey(), each.getValue().absent()))
+                        .toList();
+        marks.forEach(mark -> absentPolls.remove(mark.member()));
+        return marks.stream();
     }
 
     private void logChange() {

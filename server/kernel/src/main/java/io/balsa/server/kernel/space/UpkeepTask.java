@@ -15,13 +15,11 @@ import io.balsa.kv.store.files.Upkeep.Statistics;
 import io.balsa.kv.store.index.OrderedKeyValues;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.raft.Consistency;
-import io.balsa.raft.RaftState.LogState;
+import io.balsa.raft.DiskSpace;
 import io.balsa.raft.model.DiskState;
-import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.member.NodeTrigger;
 import io.balsa.raft.spi.DiskFullException;
-import io.balsa.raft.spi.Entry;
 import io.balsa.server.kernel.runtime.Scheduler;
 import io.balsa.server.kernel.runtime.ServiceRuntime;
 import io.balsa.server.kernel.store.ReplicatedStore;
@@ -31,7 +29,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -63,22 +60,23 @@ public final class UpkeepTask implements AutoCloseable {
     private final Node<?> node;
     private final Scheduler clock;
     private final DiskSpace space;
+    private final RevisionSpace usage;
     private final CleaningSchedule cleaning;
-    private final LogTrimming trimming;
-    private final Intake intake;
     private final ScrubSchedule scrubbing;
     private final Repair repair;
     private final LostKeys lostKeys;
     private final Lane lane;
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
-    private volatile CompletableFuture<Void> nextMeasurement = new CompletableFuture<>();
     private volatile long supersedingBytes = Long.MAX_VALUE;
 
     // Confined to the lane.
     private int idleRuns;
     private long fetchAt;
     private long syncAt;
+
+    /// Completes when a full disk has released its reserve for cleaning.
+    private CompletableFuture<?> reserveReleased = completedFuture(null);
 
     /// How far the scrub and the repairs have come.
     ///
@@ -89,10 +87,12 @@ public final class UpkeepTask implements AutoCloseable {
 
     /// Starts the task, which runs until it is closed.
     ///
+    /// @param usage registered with the disk of `node`
     /// @param scrubIntervalNanos between the starts of two scrubs; `Long.MAX_VALUE` for none
     /// @param bufferBytesMax how much of the latest revisions may wait for a slow disk
     public UpkeepTask(
             Upkeep files,
+            RevisionSpace usage,
             ReplicatedStore store,
             Node<?> node,
             CompactionLog compactions,
@@ -105,35 +105,17 @@ public final class UpkeepTask implements AutoCloseable {
         this.clock = runtime.scheduler();
         this.syncAt = clock.nanoTime();
         this.fetchAt = syncAt;
-        this.space = new DiskSpace(files);
+        this.space = node.diskSpace();
+        this.usage = usage;
         this.cleaning = new CleaningSchedule(files, space, node.trigger(), compactions, syncAt);
-        this.trimming = new LogTrimming(space, node.trigger());
-        this.intake = new Intake(space, syncAt);
         this.scrubbing = new ScrubSchedule(files, scrubIntervalNanos, syncAt);
         this.lostKeys = new LostKeys(files, store, syncAt);
         this.lane = runtime.lane("upkeep", this::run);
         this.repair = new Repair(files, store, node, lane::wake, syncAt);
+        usage.onRequest(lane::wake);
         files.writeBehind(bufferBytesMax, lane::wake);
         files.timeSyncsWith(clock::nanoTime);
         lane.wake();
-    }
-
-    /// Completes once [#space] has been measured after this call. Thread-safe.
-    public CompletableFuture<Void> measureSpace() {
-        var measurement = nextMeasurement;
-        lane.wake();
-        return measurement;
-    }
-
-    /// Whether the member may take this message, or must drop it to keep space. Thread-safe.
-    public boolean admits(PeerMessage message) {
-        if (message.body() instanceof PeerMessage.Protocol(var _, var entries)
-                && !entries.isEmpty()
-                && !intake.take(entries)) {
-            lane.wake();
-            return false;
-        }
-        return true;
     }
 
     /// Tells the size of the leader's files while the others have applied more than this member,
@@ -145,19 +127,11 @@ public final class UpkeepTask implements AutoCloseable {
     private void run() {
         try {
             var now = clock.nanoTime();
-            var measurement = nextMeasurement;
-            nextMeasurement = new CompletableFuture<>();
-            intake.countStored(store.state().log());
-            var unwrittenBytes = files.unwrittenBytes();
+            usage.acceptRequests();
             var statistics = files.statistics();
-            space.measure(statistics);
-            measurement.complete(null);
-            var isBusy = adjustReserve(statistics);
-            var isFreeing = trimming.advance(statistics);
             sync(statistics, now);
-            isBusy |= repair.advance(statistics, now);
-            isFreeing |= cleaning.advance(statistics, now);
-            intake.renew(unwrittenBytes, isFreeing, now);
+            var isBusy = repair.advance(statistics, now);
+            var isFreeing = clean(statistics, now);
             fetchIfLeftBehind(now);
             scrubbing.advance(statistics, now);
             lostKeys.advance(now);
@@ -168,9 +142,16 @@ public final class UpkeepTask implements AutoCloseable {
         }
     }
 
-    private boolean adjustReserve(Statistics statistics) {
-        return space.adjustReserve(
-                statistics, store.state().disk() == DiskState.FULL, cleaning.hasWork(statistics));
+    /// Returns whether there is more to free.
+    private boolean clean(Statistics statistics, long now) {
+        if (usage.setGarbage(cleaning.hasWork(statistics)) && space.isFull()) {
+            reserveReleased = space.measure().thenRun(lane::wake);
+        }
+        var isFreeing = !reserveReleased.isDone() || cleaning.advance(statistics, now);
+        if (!isFreeing) {
+            usage.onReclaimed();
+        }
+        return isFreeing;
     }
 
     /// A full member cannot store a compaction. But the others go on without it if they are a
@@ -178,11 +159,20 @@ public final class UpkeepTask implements AutoCloseable {
     private void fetchIfLeftBehind(long now) {
         // Unwritten entries go to the log, and then to the files, before a snapshot is restored.
         var pendingBytes = 2 * node.unwrittenBytes() + files.unwrittenBytes();
-        var isLeftBehind = space.couldHold(supersedingBytes, pendingBytes);
+        var isLeftBehind = fitsInPlaceOfFiles(supersedingBytes, pendingBytes);
         files.setLeftBehind(isLeftBehind);
         if (isLeftBehind && store.state().disk() == DiskState.FULL && now - fetchAt >= 0) {
             fetchAt = now + FETCH_PAUSE_NANOS;
             node.trigger().fetchSnapshot();
+        }
+    }
+
+    private boolean fitsInPlaceOfFiles(long bytes, long pendingBytes) {
+        try {
+            return bytes != Long.MAX_VALUE
+                    && space.couldHold(bytes + pendingBytes, files.directoryBytes());
+        } catch (IOException _) {
+            return false;
         }
     }
 
@@ -221,7 +211,8 @@ public final class UpkeepTask implements AutoCloseable {
         return lostKeys.count();
     }
 
-    public DiskSpace space() {
+    /// The space on the disk of the files.
+    public DiskSpace disk() {
         return space;
     }
 
@@ -349,125 +340,6 @@ public final class UpkeepTask implements AutoCloseable {
                 checkpointAt = now + CHECKPOINT_PAUSE_NANOS;
                 checkpoint = trigger.snapshot();
             }
-        }
-    }
-
-    /// Keeps the Raft log short while the disk is nearly full.
-    ///
-    /// The log may otherwise be larger than the reserve of [DiskSpace]. A member that catches up
-    /// would then need more space than the others had when they raised `NOSPACE`. Once its disk is
-    /// full, it can take no snapshot, and so can never purge that log.
-    static final class LogTrimming {
-        /// The log is purged whenever the revision files have grown by this fraction of the
-        /// reserve.
-        private static final int RESERVE_DIVISOR = 4;
-
-        private final DiskSpace space;
-        private final NodeTrigger trigger;
-
-        private CompletableFuture<?> trimming = completedFuture(null);
-
-        /// The smallest size of the revision files since the last attempt.
-        private long trimmedAtBytes = Long.MIN_VALUE;
-
-        LogTrimming(DiskSpace space, NodeTrigger trigger) {
-            this.space = space;
-            this.trigger = trigger;
-        }
-
-        /// Returns whether a snapshot for it is in progress.
-        boolean advance(Statistics statistics) {
-            var bytes = statistics.bytes();
-            trimmedAtBytes = Math.min(trimmedAtBytes, bytes);
-            if (space.isNearlyFull()
-                    && trimming.isDone()
-                    && bytes >= trimmedAtBytes + space.reserveBytes() / RESERVE_DIVISOR) {
-                trimmedAtBytes = bytes;
-                trimming = trigger.snapshot().thenAccept(last -> trigger.purge(last.index()));
-            }
-            return !trimming.isDone();
-        }
-    }
-
-    /// Limits the entries that a follower takes to what its disk has room for.
-    ///
-    /// The leader had time to clean after each compaction, but a follower that catches up gets the
-    /// log without pauses. It could fill its disk before it has cleaned, and cleaning needs space
-    /// too. So the reserve is handed out in small portions, each once the last has been applied and
-    /// nothing more can be freed. The leader sends again what was dropped.
-    static final class Intake {
-        /// An entry takes space in the log and in the revision files, and more than its payload.
-        private static final int DISK_BYTES_PER_BYTE = 4;
-
-        private static final int PORTIONS_PER_RESERVE = 8;
-
-        /// What it waits for may need later entries: a delete, or the declaration of a lost value.
-        private static final long WAIT_NANOS_MAX = SECONDS.toNanos(5);
-
-        private final DiskSpace space;
-
-        // Totals of payload since the start. It takes entries until the first reaches the second.
-        private final AtomicLong takenBytes = new AtomicLong();
-        private volatile long allowedBytes;
-
-        /// Of the taken bytes, those that are known to be in the log and in the store.
-        private long storedBytes;
-
-        /// That many are stored once the log is durable and applied up to `markedIndex`.
-        private long markedBytes;
-
-        private long markedIndex;
-
-        /// When it last had room for entries.
-        private long openAt;
-
-        Intake(DiskSpace space, long now) {
-            this.openAt = now;
-            this.space = space;
-            this.allowedBytes = Math.max(spareBytes(0), portionBytes());
-        }
-
-        /// The last entries may exceed the allowance, so that any size passes. Thread-safe.
-        boolean take(List<Entry> entries) {
-            if (takenBytes.get() >= allowedBytes) {
-                return false;
-            }
-            var bytes = 0L;
-            for (var entry : entries) {
-                bytes += entry.payloadBytes();
-            }
-            takenBytes.addAndGet(bytes);
-            return true;
-        }
-
-        /// Call it before the space is measured, so that the measurement includes what it counts.
-        void countStored(LogState log) {
-            if (log.durableIndex() >= Math.min(markedIndex, log.last().index())
-                    && log.appliedIndex() >= Math.min(markedIndex, log.commitIndex())) {
-                storedBytes = markedBytes;
-                markedBytes = takenBytes.get();
-                markedIndex = log.last().index();
-            }
-        }
-
-        void renew(long unwrittenBytes, boolean isFreeing, long now) {
-            var taken = takenBytes.get();
-            var portion = taken + portionBytes();
-            var isDue = (!isFreeing && storedBytes == taken) || now - openAt >= WAIT_NANOS_MAX;
-            allowedBytes =
-                    Math.max(
-                            storedBytes + spareBytes(unwrittenBytes),
-                            isDue ? portion : Math.min(allowedBytes, portion));
-            openAt = allowedBytes > taken ? now : openAt;
-        }
-
-        private long portionBytes() {
-            return 1 + space.reserveBytes() / PORTIONS_PER_RESERVE;
-        }
-
-        private long spareBytes(long unwrittenBytes) {
-            return (space.freeBytes() - space.reserveBytes() - unwrittenBytes)
-                    / DISK_BYTES_PER_BYTE;
         }
     }
 

@@ -6,13 +6,13 @@ import io.balsa.base.disk.Disk;
 import io.balsa.base.metrics.Histogram;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.LostChanges;
+import io.balsa.raft.DiskSpace;
 import io.balsa.raft.spi.StateFiles;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -109,22 +109,23 @@ public final class Upkeep implements Closeable {
         return files.disk.freeBytes();
     }
 
-    /// The size of all files in the directory, including those that are not in use.
+    /// The size of all files in the directory, including those that are not in use, but without the
+    /// reserve, which counts as free.
     public long directoryBytes() throws IOException {
         synchronized (files.directoryLock) {
             var bytes = 0L;
             for (var name : files.disk.list()) {
                 try (var file = files.disk.open(name)) {
-                    bytes += file.size();
+                    bytes += name.equals(DiskSpace.RESERVE_FILE) ? 0 : file.size();
                 }
             }
             return bytes;
         }
     }
 
-    /// The file that holds space on the same disk.
-    public Reserve reserve() {
-        return new Reserve(files.disk);
+    /// The directory of the files.
+    public Disk disk() {
+        return files.disk;
     }
 
     /// The files, for transfers between members.
@@ -331,48 +332,6 @@ public final class Upkeep implements Closeable {
     public void close() throws IOException {
         synchronized (files.directoryLock) {
             cleaner.close();
-        }
-    }
-
-    /// A file that holds disk space for later, so that other programs cannot take it. Its content
-    /// means nothing, so a crash may leave any part of it. Blocks on the disk; not thread-safe.
-    public static final class Reserve {
-        private static final String NAME = "reserve";
-
-        private final Disk disk;
-
-        Reserve(Disk disk) {
-            this.disk = disk;
-        }
-
-        /// Its size on the disk.
-        public long bytes() throws IOException {
-            if (!disk.exists(NAME)) {
-                return 0;
-            }
-            try (var file = disk.open(NAME)) {
-                return file.size();
-            }
-        }
-
-        /// Takes more space from the disk.
-        public void grow(int bytes) throws IOException {
-            try (var file = disk.grow(NAME)) {
-                file.append(ByteBuffer.allocate(bytes));
-                file.sync();
-            }
-        }
-
-        /// Returns all but `bytes` to the disk.
-        public void shrinkTo(long bytes) throws IOException {
-            if (bytes == 0) {
-                disk.delete(NAME);
-                return;
-            }
-            try (var file = disk.grow(NAME)) {
-                file.truncate(bytes);
-                file.sync();
-            }
         }
     }
 }

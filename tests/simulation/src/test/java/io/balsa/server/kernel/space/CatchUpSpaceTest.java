@@ -102,7 +102,7 @@ class CatchUpSpaceTest {
 
         members.advance(Duration.ofSeconds(10));
         assertThat(follower.state().appliedIndex()).isEqualTo(leader.state().appliedIndex());
-        assertThat(follower.running().kernel().upkeep().space().isFull()).isFalse();
+        assertThat(follower.running().kernel().node().diskSpace().isFull()).isFalse();
     }
 
     /// A compaction leaves something of every file. Returns the last revision.
@@ -137,7 +137,7 @@ class CatchUpSpaceTest {
         for (var i = 0; i < 300; i++) {
             client.put("small", ""); // Fails during NOSPACE.
             members.advance(Duration.ofMillis(100));
-            assertThat(follower.running().kernel().upkeep().space().isFull()).isFalse();
+            assertThat(follower.running().kernel().node().diskSpace().isFull()).isFalse();
         }
         assertThat(follower.state().appliedIndex()).isEqualTo(leader.state().appliedIndex());
         assertThat(leader.running().kernel().health().verdict().getStatus()).isEqualTo(HEALTHY);

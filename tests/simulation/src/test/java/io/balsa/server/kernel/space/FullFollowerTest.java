@@ -143,7 +143,7 @@ class FullFollowerTest {
         members.advance(AMPLE);
         assertThat(full.follower.state().appliedIndex())
                 .isEqualTo(full.other.state().appliedIndex());
-        assertThat(full.follower.running().kernel().upkeep().space().isFull()).isFalse();
+        assertThat(full.follower.running().kernel().node().diskSpace().isFull()).isFalse();
         members.restart(full.follower);
         members.awaitLeader(full.follower);
         var reader = new StoreClient(members, full.follower);

@@ -60,7 +60,7 @@ class ShortDiskTest {
     @Test
     void theReserveCountsAsFreeSpaceAndReturnsWithPlentyOfIt() throws IOException {
         var server = startWithData();
-        var space = server.running().kernel().upkeep().space();
+        var space = server.running().kernel().node().diskSpace();
         assertThat(space.freeBytes()).isEqualTo(server.disk().freeBytes() + 3 * 65_536);
 
         takeAllSpace(server);
