@@ -32,6 +32,7 @@ races           | | tests tests/simulation RacesTest -Drace.interleavings=$((100
 fuzz            | | tests server/app,tests/simulation "Mutated*Test,Malformed*Test" -Dmutations.seed=$seed -Dmutations.seconds=$((5 * scale))
 static-analysis | | maven test-compile -Pextended -pl tests/static-analysis
 planted-bugs    | | tagged "PlantedBugs*Test" -pl tests/simulation -am
+features        | | scripts/without-features.sh
 
 chaos           | root ip nft mkfs go | with_porcupine tests tests/scenarios ChaosIT -Dchaos.members=5 -Dchaos.seed=$seed -Dchaos.storage=$(pick same mixed) -Dchaos.seconds=$((90 * scale))
 upgrade         | root ip nft mkfs go | with_porcupine tests/releases/upgrade.sh -Dchaos.seed=$seed -Dupgrade.seconds=$((5 * scale))
