@@ -1,12 +1,8 @@
 package io.balsa.server.kernel.join;
 
-import static io.balsa.base.text.PrintableText.brief;
-
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
-import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.base.text.PrintableText;
 import io.balsa.kv.store.command.Command.PublishMember;
 import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.raft.Consistency;
@@ -18,10 +14,8 @@ import io.balsa.server.kernel.health.HealthMonitor;
 import io.balsa.server.kernel.membership.ClusterAdmin;
 import io.balsa.server.kernel.membership.ClusterAdmin.ClusterChange.AddNewMember;
 import io.balsa.server.kernel.membership.ClusterAdmin.ClusterChange.Conditional;
-import io.balsa.server.kernel.pipeline.AuditSink;
 import io.balsa.server.kernel.request.FailureCauses;
 import io.balsa.server.kernel.request.RequestFailure;
-import io.balsa.server.kernel.request.admission.Pacer;
 import io.balsa.server.kernel.runtime.Scheduler;
 import io.balsa.server.kernel.store.ReplicatedStore;
 import io.balsa.wire.v1.JoinRequest;
@@ -31,7 +25,6 @@ import io.balsa.wire.v1.Reason;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -266,41 +259,5 @@ public final class JoinRequests {
                 .setError(String.valueOf(cause.getMessage()))
                 .setIsRetryable(!isFinal)
                 .build();
-    }
-
-    /// Writes the requests of members that add themselves to the audit log. Thread-safe.
-    public static final class JoinAudit {
-        /// A burst of 100 rejections is logged, and one per second after that.
-        private static final long REJECTION_NANOS = SECONDS.toNanos(1);
-
-        private static final int REJECTION_BURST = 100;
-
-        private final Pacer rejections = new Pacer(REJECTION_BURST * REJECTION_NANOS);
-        private final AuditSink sink;
-        private final Scheduler clock;
-
-        public JoinAudit(AuditSink sink, Scheduler clock) {
-            this.sink = sink;
-            this.clock = clock;
-        }
-
-        /// @param failure null if the member was added
-        void record(String caller, String address, @Nullable Throwable failure) {
-            var outcome = "allowed";
-            if (failure != null) {
-                var cause = FailureCauses.of(failure);
-                if (cause instanceof RequestFailure known && known.mayHaveBeenApplied()) {
-                    outcome = "may have been applied: " + cause.getMessage();
-                } else if (rejections.tryCharge(this, REJECTION_NANOS, clock.nanoTime())) {
-                    outcome = "rejected: " + cause.getMessage();
-                } else {
-                    return;
-                }
-            }
-            if (sink.isEnabled(Level.INFO)) {
-                var line = "%s: join as %s: %s".formatted(caller, brief(address), brief(outcome));
-                sink.write(Level.INFO, PrintableText.of(line));
-            }
-        }
     }
 }

@@ -13,13 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.RandomAccess;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 
 /// Events that are sent together. All watches of the same keys share them, so they are encoded
 /// once, unless they are too large for memory ([#isLarge]).
@@ -283,45 +278,6 @@ public final class EventBatch {
         @Override
         public int size() {
             return size;
-        }
-    }
-
-    /// What the hub needs to read changes that are not in memory: pins, and threads that may block.
-    /// Thread-safe.
-    static final class DiskReads {
-        private final Supplier<Pin> pins;
-        private final Executor threads;
-
-        /// The pins of the reads in progress, which never finish if the hub is closed.
-        private final Set<SharedPin> held = ConcurrentHashMap.newKeySet();
-
-        DiskReads(Supplier<Pin> pins, Executor threads) {
-            this.pins = pins;
-            this.threads = threads;
-        }
-
-        SharedPin pin() {
-            var pin = new SharedPin(pins.get());
-            held.add(pin);
-            return pin;
-        }
-
-        void unpin(SharedPin pin) {
-            if (held.remove(pin)) {
-                pin.release();
-            }
-        }
-
-        /// Runs `read` on another thread. It returns how the hub's thread continues.
-        ///
-        /// @param hub runs a task on the hub's thread, where an unexpected failure is thrown
-        void execute(Supplier<Runnable> read, Executor hub) {
-            var outcome = CompletableFuture.supplyAsync(read, threads);
-            var _ = outcome.whenComplete((_, _) -> hub.execute(() -> outcome.resultNow().run()));
-        }
-
-        void close() {
-            held.forEach(this::unpin);
         }
     }
 }

@@ -1,13 +1,12 @@
 package io.balsa.server.kernel.watch;
 
-import static io.balsa.server.kernel.watch.EventDispatcher.JobStack.once;
+import static io.balsa.server.kernel.watch.JobStack.once;
 
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.server.kernel.watch.EventBatch.SharedPin;
-import io.balsa.server.kernel.watch.EventDispatcher.JobStack;
 import io.balsa.server.kernel.watch.WatchEvent.EventEncoder;
 import io.balsa.server.kernel.watch.WatcherGroup.WatcherList;
 

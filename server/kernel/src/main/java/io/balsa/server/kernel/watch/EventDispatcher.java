@@ -1,6 +1,6 @@
 package io.balsa.server.kernel.watch;
 
-import static io.balsa.server.kernel.watch.EventDispatcher.JobStack.once;
+import static io.balsa.server.kernel.watch.JobStack.once;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
@@ -10,7 +10,6 @@ import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.kv.store.mvcc.KeyChangeLog.CompactedRevisionException;
 import io.balsa.server.kernel.request.RequestFailure;
-import io.balsa.server.kernel.watch.EventBatch.DiskReads;
 import io.balsa.server.kernel.watch.EventBatch.SharedPin;
 import io.balsa.server.kernel.watch.WatchEvent.EventEncoder;
 import io.balsa.server.kernel.watch.Watcher.State;
@@ -18,12 +17,8 @@ import io.balsa.server.kernel.watch.Watcher.State;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
-import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -449,100 +444,6 @@ final class EventDispatcher {
 
         private boolean isBehind() {
             return !group.equals(upToDate);
-        }
-    }
-
-    /// The work in progress of one owner: a call stack that can be suspended between any two steps.
-    ///
-    /// Jobs that a step starts finish before that step's own job continues. So the jobs of an owner
-    /// never interleave, and a job can keep a cursor into the owner's watches while other owners
-    /// are served.
-    static final class JobStack {
-        /// Work that is done in steps. The cost of a step must not grow with the number of watches.
-        interface Job {
-            /// Does the next step.
-            ///
-            /// @return whether to call it again
-            boolean step();
-        }
-
-        private final Deque<Job> stack = new ArrayDeque<>();
-
-        /// A job with a single step.
-        static Job once(Runnable action) {
-            return () -> {
-                action.run();
-                return false;
-            };
-        }
-
-        /// Starts jobs, which run one after the other, and before all that were started earlier.
-        void start(Job... jobs) {
-            for (var i = jobs.length - 1; i >= 0; i--) {
-                stack.push(jobs[i]);
-            }
-        }
-
-        boolean isEmpty() {
-            return stack.isEmpty();
-        }
-
-        /// Does the next step. There must be a job.
-        void step() {
-            var job = stack.getFirst();
-            if (!job.step()) {
-                stack.removeFirstOccurrence(job);
-            }
-        }
-    }
-
-    /// The schedule of periodic progress notifications. Jitter spreads out streams that were opened
-    /// together.
-    static final class ProgressSchedule {
-        private volatile long intervalNanos;
-        private final RandomGenerator random;
-        private final TreeMap<Long, WatchStream> streams = new TreeMap<>();
-        private final Map<WatchStream, Long> times = new HashMap<>();
-
-        ProgressSchedule(long intervalNanos, RandomGenerator random) {
-            this.intervalNanos = intervalNanos;
-            this.random = random;
-        }
-
-        /// Changes the interval, after each stream's next notification. Any thread may call it.
-        void reload(long nanos) {
-            intervalNanos = nanos;
-        }
-
-        /// @param now from the hub's clock
-        void add(WatchStream stream, long now) {
-            var time = now + intervalNanos + random.nextLong(intervalNanos / 10 + 1);
-            while (streams.putIfAbsent(time, stream) != null) {
-                time++;
-            }
-            times.put(stream, time);
-        }
-
-        void remove(WatchStream stream) {
-            var time = times.remove(stream);
-            if (time != null) {
-                streams.remove(time);
-            }
-        }
-
-        /// The time until the next notification.
-        long nanosToNext(long now) {
-            return streams.isEmpty() ? intervalNanos : Math.max(1, streams.firstKey() - now);
-        }
-
-        /// Calls `action` for the streams whose notifications are due.
-        void run(long now, Consumer<WatchStream> action) {
-            while (!streams.isEmpty() && streams.firstKey() <= now) {
-                var stream = streams.firstEntry().getValue();
-                remove(stream);
-                add(stream, now);
-                action.accept(stream);
-            }
         }
     }
 }

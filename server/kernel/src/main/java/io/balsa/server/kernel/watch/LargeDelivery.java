@@ -1,6 +1,6 @@
 package io.balsa.server.kernel.watch;
 
-import static io.balsa.server.kernel.watch.EventDispatcher.JobStack.once;
+import static io.balsa.server.kernel.watch.JobStack.once;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
@@ -9,8 +9,7 @@ import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.server.kernel.watch.EventBatch.SelectedEvents;
 import io.balsa.server.kernel.watch.EventBatch.SharedPin;
 import io.balsa.server.kernel.watch.EventDelivery.Receiver;
-import io.balsa.server.kernel.watch.EventDispatcher.JobStack;
-import io.balsa.server.kernel.watch.EventDispatcher.JobStack.Job;
+import io.balsa.server.kernel.watch.JobStack.Job;
 import io.balsa.server.kernel.watch.WatchEvent.EventEncoder;
 import io.balsa.server.kernel.watch.WatchStream.WatchOptions;
 import io.balsa.server.kernel.watch.WatchStream.WatchOptions.Filter;

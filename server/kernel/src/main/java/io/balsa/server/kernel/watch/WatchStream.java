@@ -1,12 +1,12 @@
 package io.balsa.server.kernel.watch;
 
-import static io.balsa.server.kernel.watch.EventDispatcher.JobStack.once;
+import static io.balsa.server.kernel.watch.JobStack.once;
 
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.server.kernel.request.RequestFailure;
-import io.balsa.server.kernel.watch.EventDispatcher.JobStack.Job;
+import io.balsa.server.kernel.watch.JobStack.Job;
 import io.balsa.server.kernel.watch.Watcher.State;
 
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.balsa.server.kernel.watch;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
-import io.balsa.server.kernel.watch.EventDispatcher.JobStack.Job;
+import io.balsa.server.kernel.watch.JobStack.Job;
 
 import org.jspecify.annotations.Nullable;
 

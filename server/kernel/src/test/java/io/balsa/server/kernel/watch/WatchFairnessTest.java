@@ -8,7 +8,6 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.server.kernel.runtime.IdleLane;
 import io.balsa.server.kernel.runtime.memory.Ledger;
-import io.balsa.server.kernel.watch.EventBatch.DiskReads;
 import io.balsa.server.kernel.watch.WatchHub.WatchLimits;
 import io.balsa.server.kernel.watch.WatchStream.WatchClient;
 import io.balsa.server.kernel.watch.WatchStream.WatchOptions;

@@ -11,7 +11,6 @@ import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.server.kernel.runtime.IdleLane;
 import io.balsa.server.kernel.runtime.memory.Ledger;
-import io.balsa.server.kernel.watch.EventBatch.DiskReads;
 import io.balsa.server.kernel.watch.WatchHub.WatchLimits;
 import io.balsa.server.kernel.watch.WatchStream.WatchOptions;
 import io.balsa.server.kernel.watch.WatchStream.WatchOptions.Filter;

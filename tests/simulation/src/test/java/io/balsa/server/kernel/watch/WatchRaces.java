@@ -6,7 +6,6 @@ import static io.balsa.verification.race.RaceCheck.inParallel;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.server.kernel.request.RequestFailure;
 import io.balsa.server.kernel.runtime.memory.Ledger;
-import io.balsa.server.kernel.watch.EventBatch.DiskReads;
 import io.balsa.server.kernel.watch.WatchHub.WatchLimits;
 import io.balsa.server.kernel.watch.WatchStream.WatchClient;
 import io.balsa.server.kernel.watch.WatchStream.WatchOptions;

@@ -19,7 +19,7 @@ public enum WorkClass {
     WRITE(1_024, 65_536),
 
     /// Reads and transactions over ranges or many keys. Each may occupy the apply thread for a
-    /// fraction of a millisecond; longer work goes to the [AdmissionController.Workers].
+    /// fraction of a millisecond; longer work goes to the [Workers].
     RANGE(32, 8_192),
 
     /// Reads and changes of the membership and the users.

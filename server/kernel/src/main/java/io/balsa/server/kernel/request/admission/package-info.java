@@ -1,8 +1,7 @@
 /// Admission control: shares a member among its clients, so that none can starve another.
 ///
 /// Start with [AdmissionController]. [FairQueue] queues each principal's requests separately, and
-/// [AdmissionController.Workers] run what is too expensive for the apply thread and the event
-/// loops.
+/// [Workers] run what is too expensive for the apply thread and the event loops.
 @NullMarked
 package io.balsa.server.kernel.request.admission;
 
