@@ -71,7 +71,7 @@ import java.util.function.Supplier;
 /// They may complete on the apply thread. Thread-safe; nothing here blocks.
 ///
 /// A value that is not cached is read on one of the caller's workers, under a [Pin]. The pin of a
-/// large result passes to the [StoreResult].
+/// large result passes to the [StoreResult]. [ClientWrite] has the steps of a write.
 public final class ReplicatedStore {
     private static final long BUMP_POLL_NANOS = MILLISECONDS.toNanos(50);
 
@@ -113,124 +113,35 @@ public final class ReplicatedStore {
     public CompletableFuture<StoreResult> write(
             CallerContext caller, Operation operation, @Nullable IdempotencyToken number) {
         if (number == null) {
-            return submitPinned(
-                    caller, new Execute(operation, null, options.limits), Kind.WRITE, false);
+            return new ClientWrite(
+                            this,
+                            caller,
+                            new Execute(operation, null, options.limits),
+                            Kind.WRITE,
+                            false)
+                    .run();
         }
         var command = new Execute(operation, number.serial(), options.limits);
-        return submitPinned(caller, command, Kind.DEDUPLICATED_WRITE, !number.isFirstAttempt());
+        return new ClientWrite(
+                        this, caller, command, Kind.DEDUPLICATED_WRITE, !number.isFirstAttempt())
+                .run();
     }
 
     /// Like [#write], for a transaction that does no harm if it is applied a second time. It is
     /// retried when the leader is lost, so the response may be that of the second attempt.
     public CompletableFuture<StoreResult> writeIdempotent(CallerContext caller, Operation.Txn txn) {
-        return submitPinned(
-                caller, new Execute(txn, null, options.limits), Kind.DEDUPLICATED_WRITE, false);
+        return new ClientWrite(
+                        this,
+                        caller,
+                        new Execute(txn, null, options.limits),
+                        Kind.DEDUPLICATED_WRITE,
+                        false)
+                .run();
     }
 
     /// Executes a command other than a key-value operation.
     public CompletableFuture<StoreResult> execute(CallerContext caller, Command command) {
-        return submit(caller, command, Kind.WRITE, false);
-    }
-
-    /// What a write returns may be compacted as soon as it is applied, so the pin comes first. It
-    /// also covers the values that a transaction's dry run compares.
-    private CompletableFuture<StoreResult> submitPinned(
-            CallerContext caller, Execute command, Kind kind, boolean isRetry) {
-        var mayReturnValues =
-                switch (command.operation()) {
-                    case Operation.Put put -> put.previous();
-                    case Operation.DeleteRange delete -> delete.previous();
-                    case Operation.Txn _, RangeQuery _ -> true;
-                };
-        if (!mayReturnValues) {
-            return submit(caller, command, kind, isRetry);
-        }
-        var pin = store.pin();
-        try {
-            return submit(caller, command, kind, isRetry)
-                    .handle((result, failure) -> {
-                        if (failure == null) {
-                            return result.keepingIfLarge(pin);
-                        }
-                        pin.close();
-                        throw failure instanceof CompletionException wrapped
-                                ? wrapped
-                                : new CompletionException(failure);
-                    });
-        } catch (RuntimeException | Error failure) {
-            pin.close();
-            throw failure;
-        }
-    }
-
-    private CompletableFuture<StoreResult> submit(
-            CallerContext caller, Command command, Kind kind, boolean isRetry) {
-        var trace = command instanceof Execute ? tracer.begin() : null;
-        var plain = CommandFormat.encode(new OnBehalfOf(caller.principal(), command));
-        var bytes = trace == null ? plain : CommandFormat.withTrace(plain, trace.context());
-        Supplier<CompletableFuture<Applied<LazyResult>>> attempt =
-                () -> unlessCancelled(caller, () -> propose(bytes));
-        Supplier<CompletableFuture<StoreResult>> write =
-                () ->
-                        retry(
-                                attempt,
-                                (applied, response) -> deliver(caller, applied, response),
-                                kind);
-        var response =
-                new PreProposalCheck(this, caller, command, isRetry)
-                        .check()
-                        .thenCompose(_ -> write.get());
-        return trace == null ? response : response.whenComplete((_, failure) -> trace.end(failure));
-    }
-
-    private void deliver(
-            CallerContext caller,
-            Applied<LazyResult> applied,
-            CompletableFuture<StoreResult> response) {
-        if (applied.result() instanceof KvResult ready && !StoreResult.isLarge(ready)) {
-            complete(response, applied.id(), ready);
-            return;
-        }
-        var _ =
-                caller.compute(() -> StoreResult.compute(viewed(caller, applied.result())))
-                        .whenComplete((result, failure) -> {
-                            if (failure != null) {
-                                response.completeExceptionally(RequestFailure.afterWrite(failure));
-                                return;
-                            }
-                            // It holds no values while it waits, and computes them again.
-                            var bytes = new StoreResult(applied.id(), result).responseBytes();
-                            var memory = response.isDone() ? null : caller.prepayResponse(bytes);
-                            if (memory == null) {
-                                complete(response, applied.id(), result);
-                            } else {
-                                deliverAfter(memory, caller, applied, response);
-                            }
-                        });
-    }
-
-    private void deliverAfter(
-            CompletableFuture<Boolean> memory,
-            CallerContext caller,
-            Applied<LazyResult> applied,
-            CompletableFuture<StoreResult> response) {
-        var _ =
-                memory.whenCompleteAsync(
-                        (_, failure) -> {
-                            if (failure == null) {
-                                deliver(caller, applied, response);
-                            } else {
-                                response.completeExceptionally(RequestFailure.afterWrite(failure));
-                            }
-                        },
-                        caller.runtime().background());
-    }
-
-    /// Blocks, on a worker.
-    private LazyResult viewed(CallerContext caller, LazyResult result) throws Exception {
-        return result instanceof LazyResult.Postponed(var view)
-                ? caller.await(queryAsCluster(_ -> view.get(), Consistency.LOCAL))
-                : result;
+        return new ClientWrite(this, caller, command, Kind.WRITE, false).run();
     }
 
     /// Executes a range query or a read-only transaction.
@@ -377,6 +288,10 @@ public final class ReplicatedStore {
         return completedFuture(request)
                 .thenCompose(Supplier::get)
                 .whenComplete((_, _) -> pin.close());
+    }
+
+    Pin pin() {
+        return store.pin();
     }
 
     private Consistency forClient(Consistency wanted) {
@@ -602,7 +517,7 @@ public final class ReplicatedStore {
 
     // ---- Attempts ----
 
-    private <R, A> CompletableFuture<A> retry(
+    <R, A> CompletableFuture<A> retry(
             Supplier<CompletableFuture<R>> attempt,
             BiConsumer<R, CompletableFuture<A>> delivery,
             Kind kind) {
@@ -613,7 +528,8 @@ public final class ReplicatedStore {
         return NotAMember.explain(failure, node.state().membershipStatus());
     }
 
-    private CompletableFuture<Applied<LazyResult>> propose(ByteBuffer command) {
+    /// One attempt to append a command to the Raft log. Completes when this member has applied it.
+    CompletableFuture<Applied<LazyResult>> propose(ByteBuffer command) {
         var tooLarge = LargestEntry.rejection(command.remaining(), quotas());
         return tooLarge == null
                 ? ifMember(() -> node.propose(command, UNCOPIED))
@@ -638,8 +554,7 @@ public final class ReplicatedStore {
                 : failedFuture(RequestFailure.dropped(Reason.NO_LEADER, rejection));
     }
 
-    private static void complete(
-            CompletableFuture<StoreResult> response, EntryId at, KvResult result) {
+    static void complete(CompletableFuture<StoreResult> response, EntryId at, KvResult result) {
         if (result instanceof Rejected rejected) {
             response.completeExceptionally(RequestFailure.of(rejected));
         } else {
