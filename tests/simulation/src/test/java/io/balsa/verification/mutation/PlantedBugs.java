@@ -195,7 +195,7 @@ final class PlantedBugs {
                         WatchesAreReliable.class,
                         inKernel(
                                 "a watch skips compacted revisions",
-                                "watch/EventDispatcher",
+                                "watch/GroupReader",
                                 new Change(
                                         "if (watcher.next < revision) {",
                                         "watcher.next = Math.max(watcher.next, revision);"

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// What the hub needs to read changes that are not in memory: pins, and threads that may block.
@@ -35,12 +36,12 @@ final class DiskReads {
         }
     }
 
-    /// Runs `read` on another thread. It returns how the hub's thread continues.
+    /// Runs `read` on another thread, and then passes its result to `next` on the hub's.
     ///
     /// @param hub runs a task on the hub's thread, where an unexpected failure is thrown
-    void execute(Supplier<Runnable> read, Executor hub) {
+    <T> void execute(Supplier<T> read, Executor hub, Consumer<T> next) {
         var outcome = CompletableFuture.supplyAsync(read, threads);
-        var _ = outcome.whenComplete((_, _) -> hub.execute(() -> outcome.resultNow().run()));
+        var _ = outcome.whenComplete((_, _) -> hub.execute(() -> next.accept(outcome.resultNow())));
     }
 
     void close() {

@@ -1,16 +1,11 @@
 package io.balsa.server.kernel.watch;
 
-import static io.balsa.server.kernel.watch.JobStack.once;
+import static io.balsa.raft.core.Check.check;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
-import io.balsa.kv.store.model.RevisionChanges;
-import io.balsa.kv.store.model.RevisionChanges.PagedChanges;
-import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
-import io.balsa.kv.store.mvcc.KeyChangeLog.CompactedRevisionException;
-import io.balsa.server.kernel.request.RequestFailure;
-import io.balsa.server.kernel.watch.EventBatch.SharedPin;
+import io.balsa.server.kernel.watch.JobStack.Job;
 import io.balsa.server.kernel.watch.WatchEvent.EventEncoder;
 import io.balsa.server.kernel.watch.Watcher.State;
 
@@ -20,8 +15,6 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// Reads changes from the change log, and sends them to the watches of one owner.
@@ -31,16 +24,13 @@ import java.util.random.RandomGenerator;
 /// independently, a little per round, so it does not delay the others. A paused watch keeps only
 /// its next revision, and no events.
 ///
-/// A group whose changes or values are on the disk leaves the round while another thread reads
-/// them. Only this is read here, one block per step: values that are evicted just before they are
-/// encoded, the few that a watch wants of a revision that is too large to load, and the keys of a
-/// [LargeDelivery].
+/// Each group has a [GroupReader]. A group that is behind is in the queue `behind`, or is reading
+/// and counted in `readingGroups`. After a read, its watches join those that are up to date if it
+/// has reached them.
 ///
 /// Anything that touches many watches runs as one of the owner's [JobStack]. Confined to one
 /// thread.
 final class EventDispatcher {
-    /// About how many changes a group reads in one round. A revision is never split.
-    private static final int ROUND_CHANGES = 1_000;
 
     /// The maximum number of groups that catch up at once. Other watches that are far behind wait.
     private static final int GROUPS_MAX = 8;
@@ -52,27 +42,20 @@ final class EventDispatcher {
     private static final int SPAN_KEY_BYTES_MAX = 128;
 
     private final KeyChangeLog log;
-    private final EventEncoder encoder;
-    private final DiskReads disk;
-    private final Executor hub;
+    private final GroupReader.Tools tools;
     private final JobStack jobs;
     private final RandomGenerator random;
     private final WatcherGroup upToDate;
-    private final Queue<WatcherGroup> behind = new ArrayDeque<>();
+    private final GroupReader upToDateReader;
+    private final Queue<GroupReader> behind = new ArrayDeque<>();
     private final Queue<Watcher> waiting = new ArrayDeque<>();
     private KeyRange span = KeyRange.ALL;
 
     /// The groups that are behind and not in [#behind], because they are reading.
     private int readingGroups;
 
-    private boolean isUpToDateReading;
-
     /// How many waiting watches may find a group now. The others wait for a group to finish a read.
     private int unexamined;
-
-    // What is left to do in this round.
-    private int watchersLeft;
-    private int groupsLeft;
 
     /// @param hub runs a task as a request of the owner; any thread may call it
     EventDispatcher(
@@ -83,12 +66,11 @@ final class EventDispatcher {
             JobStack jobs,
             Executor hub) {
         this.log = log;
-        this.encoder = encoder;
-        this.disk = disk;
-        this.hub = hub;
+        this.tools = new GroupReader.Tools(log, encoder, disk, jobs, hub, this::catchUp);
         this.jobs = jobs;
         this.random = random;
         this.upToDate = new WatcherGroup(log.lastRevision() + 1, random);
+        this.upToDateReader = new GroupReader(upToDate, null, tools, _ -> {});
     }
 
     /// Adds a watch that is up to date.
@@ -160,13 +142,13 @@ final class EventDispatcher {
     boolean isDone() {
         return behind.isEmpty()
                 && unexamined == 0
-                && (upToDate.isEmpty() || isAtEnd() || isUpToDateReading);
+                && (upToDate.isEmpty() || isAtEnd() || awaitsDisk());
     }
 
     /// Whether the watches that are up to date wait for the disk, so that new changes are of no
     /// use.
     boolean awaitsDisk() {
-        return isUpToDateReading;
+        return upToDateReader.isReading();
     }
 
     private boolean isAtEnd() {
@@ -178,272 +160,108 @@ final class EventDispatcher {
         upToDate.next = Math.max(upToDate.next, revision);
     }
 
-    /// Starts the jobs that let every group read its next changes.
+    /// Starts the jobs that let every group read its next changes: first the one that is up to
+    /// date.
     void startRound() {
         if (unexamined > 0 || !behind.isEmpty()) {
-            jobs.start(
-                    once(this::regroup),
-                    once(() -> groupsLeft = behind.size()),
-                    this::advanceNextGroup);
+            jobs.start(new CatchUpRound());
         }
         if (upToDate.isEmpty()) {
             skipTo(log.lastRevision() + 1);
-        } else if (!isUpToDateReading && !isAtEnd()) {
-            isUpToDateReading = true;
-            new Read(upToDate).start();
+        } else if (!awaitsDisk() && !isAtEnd()) {
+            upToDateReader.start();
         }
     }
 
-    /// Splits the waiting watches into a group that is near the end of the log and a group that is
-    /// far behind, so that the former need not wait for the latter. A group starts no earlier than
-    /// its watches: otherwise it could keep running into a compaction that ends none of them.
-    private void regroup() {
-        var near = new WatcherGroup(Long.MAX_VALUE, random);
-        var far = new WatcherGroup(Long.MAX_VALUE, random);
-        watchersLeft = Math.min(unexamined, GROUP_WATCHERS_MAX);
-        unexamined -= watchersLeft;
-        jobs.start(
-                () -> assignNext(near, far),
-                once(() -> List.of(near, far).forEach(this::keepUnlessEmpty)));
-    }
+    /// Puts the waiting watches into groups, and then lets each group that is behind read once.
+    ///
+    /// It makes a group that is near the end of the log and one that is far behind, so that the
+    /// former need not wait for the latter. A group starts no earlier than its watches: otherwise
+    /// it could keep running into a compaction that ends none of them.
+    private final class CatchUpRound implements Job {
+        private sealed interface Phase {}
 
-    private boolean assignNext(WatcherGroup near, WatcherGroup far) {
-        if (watchersLeft-- == 0) {
-            return false;
+        private record Starting() implements Phase {}
+
+        private record Grouping(int watchersLeft) implements Phase {}
+
+        private record Reading(int groupsLeft) implements Phase {}
+
+        private record Done() implements Phase {}
+
+        private final WatcherGroup near = new WatcherGroup(Long.MAX_VALUE, random);
+        private final WatcherGroup far = new WatcherGroup(Long.MAX_VALUE, random);
+        private Phase phase = new Starting();
+
+        @Override
+        public boolean step() {
+            phase =
+                    switch (phase) {
+                        case Starting() -> startGrouping();
+                        case Grouping(var left) -> left > 0 ? groupNext(left) : startReading();
+                        case Reading(var left) -> left > 0 ? readNext(left) : new Done();
+                        case Done() -> phase;
+                    };
+            return !(phase instanceof Done);
         }
-        var watcher = waiting.remove();
-        if (watcher.state != State.ENDED) {
-            var isNear = watcher.next >= upToDate.next - ROUND_CHANGES;
-            if (isNear || behind.size() + readingGroups < GROUPS_MAX) {
-                var group = isNear ? near : far;
-                group.next = Math.min(group.next, watcher.next);
-                group.add(watcher);
-            } else {
-                waiting.add(watcher);
+
+        private Phase startGrouping() {
+            var count = Math.min(unexamined, GROUP_WATCHERS_MAX);
+            unexamined -= count;
+            return new Grouping(count);
+        }
+
+        private Phase groupNext(int left) {
+            var watcher = waiting.remove();
+            if (watcher.state != State.ENDED) {
+                var isNear = watcher.next >= upToDate.next - GroupReader.ROUND_CHANGES;
+                if (isNear || behind.size() + readingGroups < GROUPS_MAX) {
+                    var group = isNear ? near : far;
+                    group.next = Math.min(group.next, watcher.next);
+                    group.add(watcher);
+                } else {
+                    waiting.add(watcher);
+                }
             }
+            return new Grouping(left - 1);
         }
-        return true;
+
+        private Phase startReading() {
+            for (var group : List.of(near, far)) {
+                if (!group.isEmpty()) {
+                    behind.add(
+                            new GroupReader(
+                                    group, upToDate, tools, EventDispatcher.this::afterRead));
+                }
+            }
+            return new Reading(behind.size());
+        }
+
+        private Phase readNext(int left) {
+            readingGroups++;
+            behind.remove().start();
+            return new Reading(left - 1);
+        }
     }
 
-    private void keepUnlessEmpty(WatcherGroup group) {
-        if (!group.isEmpty()) {
-            behind.add(group);
-        }
+    private void afterRead(GroupReader reader) {
+        check(readingGroups > 0, "a group that has read was counted as reading");
+        readingGroups--;
+        unexamined = waiting.size();
+        jobs.start(() -> joinNext(reader));
     }
 
-    private boolean advanceNextGroup() {
-        if (groupsLeft-- == 0) {
-            return false;
-        }
-        readingGroups++;
-        new Read(behind.remove()).start();
-        return true;
-    }
-
-    private boolean joinNext(WatcherGroup group) {
-        var watcher = group.poll();
+    /// Moves one watch of a group that has reached those that are up to date. Any other group
+    /// queues for the next round. Returns whether more steps remain.
+    private boolean joinNext(GroupReader reader) {
+        var group = reader.group();
+        var watcher = group.next >= upToDate.next ? group.poll() : null;
         if (watcher != null) {
             addUpToDate(watcher);
             watcher.stream.onUpToDate(watcher);
+        } else if (!group.isEmpty()) {
+            behind.add(reader);
         }
         return watcher != null;
-    }
-
-    private void offer(Watcher watcher, EventBatch all, long revision) {
-        var events = all.select(watcher.next, watcher.options().filter());
-        if (events != null) {
-            offerSelected(watcher, events, revision);
-        }
-    }
-
-    /// Starts sending events, or pauses the watch if its client is not ready. A paused watch reads
-    /// them again later.
-    private void offerSelected(Watcher watcher, EventBatch events, long revision) {
-        var previous = watcher.options().previous();
-        if (previous && events.isLarge(true) && events.lacksPrevious()) {
-            // A large response cannot be taken back once it has begun.
-            watcher.stream.endAsCompacted(watcher, revision + 1);
-        } else if (!watcher.stream.client().isReadyFor(events.sendingBytes(previous))) {
-            remove(watcher);
-            watcher.stream.enter(watcher, State.PAUSED);
-        } else if (sendStep(watcher, events, revision)) {
-            jobs.start(() -> sendStep(watcher, events, revision));
-        }
-    }
-
-    /// Encodes the next event, and sends all after the last. Returns whether more steps remain.
-    private static boolean sendStep(Watcher watcher, EventBatch events, long revision) {
-        var previous = watcher.options().previous();
-        try {
-            if (!events.isLarge(previous) && events.encodeNext(previous)) {
-                return true;
-            }
-            watcher.stream.send(watcher, events, revision);
-        } catch (ValueUnavailableException damaged) {
-            if (damaged.isLost() && watcher.state != State.ENDED) {
-                watcher.stream.endAsCompacted(watcher, revision + 1);
-            } else {
-                watcher.stream.fail(RequestFailure.of(damaged));
-            }
-        }
-        return false;
-    }
-
-    /// Sends one group its next changes. Every path through it ends in [#finish].
-    private final class Read {
-        private final WatcherGroup group;
-        private final long from;
-        private final SharedPin pin = disk.pin();
-
-        Read(WatcherGroup group) {
-            this.group = group;
-            this.from = group.next;
-        }
-
-        void start() {
-            if (log.isInMemory(from)) {
-                fetch().run();
-                return;
-            }
-            read(this::fetch);
-        }
-
-        /// Runs `task` on another thread. It returns how the hub's thread continues.
-        private void read(Supplier<Runnable> task) {
-            disk.execute(task, next -> hub.execute(() -> resume(next)));
-        }
-
-        /// The group of the watches that are up to date skips ahead whenever it is empty.
-        private void resume(Runnable next) {
-            if (group.next == from) {
-                next.run();
-            } else {
-                finish();
-            }
-        }
-
-        /// Runs on any thread, and returns how the hub's thread continues. As in etcd, a compaction
-        /// does not overtake the watches that are up to date.
-        private Runnable fetch() {
-            try {
-                var last = log.lastRevision();
-                var recent = isBehind() ? null : log.sinceIfInMemory(from, ROUND_CHANGES);
-                var revisions = recent != null ? recent : log.since(from, ROUND_CHANGES);
-                return () -> collect(revisions, last);
-            } catch (CompactedRevisionException compacted) {
-                var revision = compacted.compactedRevision();
-                return () ->
-                        dissolve(
-                                revision,
-                                watcher -> watcher.stream.endAsCompacted(watcher, revision));
-            } catch (ValueUnavailableException damaged) {
-                return () -> fail(from, damaged);
-            }
-        }
-
-        private void fail(long revision, ValueUnavailableException damaged) {
-            dissolve(revision + 1, watcher -> watcher.stream.fail(RequestFailure.of(damaged)));
-        }
-
-        /// A group that is behind stops where the watches that are up to date begin.
-        private void collect(List<RevisionChanges> found, long last) {
-            var end = isBehind() ? upToDate.next : Long.MAX_VALUE;
-            var revisions =
-                    found.isEmpty() || found.getLast().revision() < end
-                            ? found
-                            : found.stream().takeWhile(each -> each.revision() < end).toList();
-            if (revisions.isEmpty()) { // The first revision has no changes.
-                group.next = Math.max(from, Math.min(end, last + 1));
-                finish();
-                return;
-            }
-            if (revisions.getFirst().list() instanceof PagedChanges changes) {
-                sendLarge(revisions.getFirst().revision(), changes);
-                return;
-            }
-            var delivery = new EventDelivery(group, revisions, encoder, pin, jobs);
-            jobs.start(delivery::collect, once(() -> load(delivery, last)));
-        }
-
-        private void sendLarge(long revision, PagedChanges changes) {
-            var delivery = new LargeDelivery(group, revision, changes, encoder, pin, jobs);
-            jobs.start(
-                    once(() -> delivery.send(EventDispatcher.this::offerSelected)),
-                    once(() -> {
-                        var failure = delivery.failure();
-                        if (failure != null) {
-                            fail(revision, failure);
-                        } else {
-                            group.next = revision + 1;
-                            finish();
-                        }
-                    }));
-        }
-
-        /// A watch that joins the group meanwhile may want other events, so they are collected
-        /// again. The values that were read are kept, so that this ends even without a cache.
-        private void load(EventDelivery delivery, long last) {
-            if (!delivery.needsLoading()) {
-                send(delivery);
-                return;
-            }
-            var additions = group.additions();
-            read(() -> {
-                delivery.load();
-                return () -> {
-                    if (group.additions() == additions) {
-                        send(delivery);
-                    } else {
-                        collect(delivery.loadedRevisions(), last);
-                    }
-                };
-            });
-        }
-
-        private void send(EventDelivery delivery) {
-            jobs.start(once(() -> delivery.send(EventDispatcher.this::offer)), once(this::finish));
-        }
-
-        /// Empties a group whose next changes cannot be read.
-        ///
-        /// @param revision the watches that start here or later try again in another group
-        /// @param end ends any other watch
-        private void dissolve(long revision, Consumer<Watcher> end) {
-            jobs.start(
-                    () -> dissolveNext(revision, end),
-                    once(() -> group.next = revision),
-                    once(this::finish));
-        }
-
-        private boolean dissolveNext(long revision, Consumer<Watcher> end) {
-            var watcher = group.poll();
-            if (watcher == null) {
-                return false;
-            }
-            if (watcher.next < revision) {
-                end.accept(watcher);
-            } else {
-                watcher.stream.enter(watcher, State.CATCHING_UP);
-                catchUp(watcher);
-            }
-            return true;
-        }
-
-        private void finish() {
-            disk.unpin(pin);
-            if (!isBehind()) {
-                isUpToDateReading = false;
-                return;
-            }
-            readingGroups--;
-            unexamined = waiting.size();
-            jobs.start(
-                    () -> group.next >= upToDate.next && joinNext(group),
-                    once(() -> keepUnlessEmpty(group)));
-        }
-
-        private boolean isBehind() {
-            return !group.equals(upToDate);
-        }
     }
 }

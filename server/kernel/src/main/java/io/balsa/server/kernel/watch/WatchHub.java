@@ -47,10 +47,10 @@ import java.util.random.RandomGenerator;
 /// hub is closed; then the closing thread notifies the remaining clients. Other threads only open
 /// streams and enqueue requests. The apply thread only wakes the hub's thread.
 ///
-/// **Disk.** Old changes and their values are read by other threads ([EventDispatcher]), and so are
-/// the values of a revision that is too large for memory ([EventBatch#isLarge]). Each read holds a
-/// pin. If a value cannot be read, the streams that need it fail, and their clients resume on
-/// another member.
+/// **Disk.** Old changes and their values are read by other threads ([GroupReader]), and so are the
+/// values of a revision that is too large for memory ([EventBatch#isLarge]). Each read holds a pin.
+/// If a value cannot be read, the streams that need it fail, and their clients resume on another
+/// member.
 ///
 /// **Fairness.** Each principal is a [WatchOwner] with its own request queue, watch index and
 /// position in the log, so it can fall behind without delaying others.

@@ -48,8 +48,17 @@ final class WatchOwner {
     int unpaidRequests;
 
     private final SequencedSet<WatchStream> awaitingProgress = new LinkedHashSet<>();
-    private int requestsLeft;
-    private int streamsLeft;
+    private Phase phase = Phase.BETWEEN_ROUNDS;
+
+    /// How many more requests or streams the phase may take.
+    private int left;
+
+    private enum Phase {
+        BETWEEN_ROUNDS,
+        REQUESTS,
+        CHANGES,
+        PROGRESS
+    }
 
     /// @param hub queues a request of an owner, and wakes the hub
     WatchOwner(
@@ -70,40 +79,52 @@ final class WatchOwner {
         requests.add(request);
     }
 
-    /// Does the next step of the current round, or of a new one.
+    /// Does the next step of the current round, or of a new one. The jobs that a step starts finish
+    /// before the round goes on.
     ///
     /// @return false if that was the end of the round
     boolean step() {
-        if (jobs.isEmpty()) {
-            requestsLeft = REQUESTS_PER_ROUND;
-            jobs.start(
-                    this::startRequest,
-                    once(dispatcher::startRound),
-                    once(() -> streamsLeft = awaitingProgress.size()),
-                    this::reportProgress);
+        if (!jobs.isEmpty()) {
+            jobs.step();
+            return true;
         }
-        jobs.step();
-        return !jobs.isEmpty();
+        phase =
+                switch (phase) {
+                    case BETWEEN_ROUNDS -> {
+                        left = REQUESTS_PER_ROUND;
+                        yield startRequest();
+                    }
+                    case REQUESTS -> startRequest();
+                    case CHANGES -> {
+                        left = awaitingProgress.size();
+                        yield reportProgress();
+                    }
+                    case PROGRESS -> reportProgress();
+                };
+        return phase != Phase.BETWEEN_ROUNDS;
     }
 
-    private boolean startRequest() {
-        var request = requestsLeft-- > 0 ? requests.poll() : null;
-        if (request != null) {
-            unpaidRequests++;
-            jobs.start(request);
+    /// After the last request, it starts to send the next changes.
+    private Phase startRequest() {
+        var request = left-- > 0 ? requests.poll() : null;
+        if (request == null) {
+            dispatcher.startRound();
+            return Phase.CHANGES;
         }
-        return request != null;
+        unpaidRequests++;
+        jobs.start(request);
+        return Phase.REQUESTS;
     }
 
-    private boolean reportProgress() {
-        if (streamsLeft-- == 0 || awaitingProgress.isEmpty()) {
-            return false;
+    private Phase reportProgress() {
+        if (left-- == 0 || awaitingProgress.isEmpty()) {
+            return Phase.BETWEEN_ROUNDS;
         }
         var stream = awaitingProgress.removeFirst();
         if (!stream.sendProgress(dispatcher.revision())) {
             awaitingProgress.add(stream);
         }
-        return true;
+        return Phase.PROGRESS;
     }
 
     /// Reports the progress of a stream as soon as its watches have sent everything.
@@ -112,7 +133,7 @@ final class WatchOwner {
     }
 
     boolean hasWork() {
-        return !jobs.isEmpty() || !requests.isEmpty() || !dispatcher.isDone();
+        return phase != Phase.BETWEEN_ROUNDS || !requests.isEmpty() || !dispatcher.isDone();
     }
 
     /// The keys whose changes may give it work, or null if there are none.

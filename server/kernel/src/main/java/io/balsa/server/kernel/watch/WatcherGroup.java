@@ -1,5 +1,7 @@
 package io.balsa.server.kernel.watch;
 
+import static io.balsa.raft.core.Check.check;
+
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.server.kernel.watch.JobStack.Job;
@@ -58,6 +60,7 @@ final class WatcherGroup {
     }
 
     void add(Watcher watcher) {
+        check(watcher.group == null, "a watch is in at most one group");
         var keys = watcher.options().keys();
         if (keys.isSingle()) {
             ofKeys.computeIfAbsent(keys.key(), _ -> new WatcherList()).add(watcher);
@@ -72,6 +75,7 @@ final class WatcherGroup {
 
     /// Removes a watch that is in this group, and stores in it the next revision to read.
     void remove(Watcher watcher) {
+        check(equals(watcher.group), "a watch leaves only the group that it is in");
         var keys = watcher.options().keys();
         if (keys.isSingle()) {
             ofKeys.computeIfPresent(
