@@ -3,7 +3,7 @@ package io.balsa.simulator.cluster;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.server.kernel.lifecycle.Supervisor.PeerNetwork;
+import io.balsa.server.kernel.lifecycle.PeerNetwork;
 import io.balsa.server.kernel.membership.Address;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinResponse;

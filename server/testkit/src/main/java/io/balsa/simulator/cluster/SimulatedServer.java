@@ -40,10 +40,11 @@ import io.balsa.server.features.debug.DebugRequests.Diagnostics;
 import io.balsa.server.features.tracing.Tracing;
 import io.balsa.server.features.tracing.TracingFeature;
 import io.balsa.server.kernel.lifecycle.Intent;
+import io.balsa.server.kernel.lifecycle.PeerNetwork;
+import io.balsa.server.kernel.lifecycle.Platform;
+import io.balsa.server.kernel.lifecycle.Platform.Storage;
 import io.balsa.server.kernel.lifecycle.RecoveryFiles;
 import io.balsa.server.kernel.lifecycle.Supervisor;
-import io.balsa.server.kernel.lifecycle.Supervisor.PeerNetwork;
-import io.balsa.server.kernel.lifecycle.Supervisor.Storage;
 import io.balsa.server.kernel.member.GracefulShutdown.ShutdownSteps;
 import io.balsa.server.kernel.member.Kernel;
 import io.balsa.server.kernel.membership.Address;
@@ -238,7 +239,7 @@ public final class SimulatedServer implements FaultTarget {
     }
 
     /// The real supervisor on this machine, from the start of its process to the end.
-    private final class Life implements Supervisor.Platform, Scheduler {
+    private final class Life implements Platform, Scheduler {
         final Supervisor supervisor = new Supervisor(this, this);
         final long leadersTerm = leadersTerm();
         final PeerNetwork network =

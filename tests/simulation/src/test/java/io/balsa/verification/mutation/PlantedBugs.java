@@ -345,14 +345,14 @@ final class PlantedBugs {
                         OneHistoryServes.class,
                         inKernel(
                                 "a cluster does not yield to the one that was forced from it",
-                                "lifecycle/Rules",
+                                "lifecycle/RunningMemberRules",
                                 new Change("!isSuperseded && !isSucceeded", "!isSuperseded"))),
                 new Case(
                         in(Simulator.AUTOPILOT),
                         OnlyOneCluster.class,
                         inKernel(
                                 "an address that does not respond counts as empty",
-                                "lifecycle/Rules",
+                                "lifecycle/EmptyDirectoryRules",
                                 new Change("!survey.isComplete()", "false"))),
                 new Case(
                         operator,

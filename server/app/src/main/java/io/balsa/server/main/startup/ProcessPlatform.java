@@ -17,9 +17,10 @@ import io.balsa.server.api.BuildInfo;
 import io.balsa.server.features.Backups;
 import io.balsa.server.features.Feature;
 import io.balsa.server.kernel.lifecycle.Intent;
+import io.balsa.server.kernel.lifecycle.PeerNetwork;
+import io.balsa.server.kernel.lifecycle.Platform;
+import io.balsa.server.kernel.lifecycle.Platform.Storage;
 import io.balsa.server.kernel.lifecycle.Supervisor;
-import io.balsa.server.kernel.lifecycle.Supervisor.PeerNetwork;
-import io.balsa.server.kernel.lifecycle.Supervisor.Storage;
 import io.balsa.server.kernel.member.GracefulShutdown.ShutdownSteps;
 import io.balsa.server.kernel.member.Kernel;
 import io.balsa.server.kernel.membership.Address;
@@ -44,7 +45,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.random.RandomGenerator;
 
 /// The real directory, sockets and threads on which a [Supervisor] runs a member.
-public final class ProcessPlatform implements Supervisor.Platform {
+public final class ProcessPlatform implements Platform {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessPlatform.class);
 
     private final ServerConfig configured;

@@ -1,9 +1,8 @@
 package io.balsa.server.kernel.lifecycle;
 
-import io.balsa.server.kernel.lifecycle.Holdings.Empty;
-import io.balsa.server.kernel.lifecycle.Rules.Decision;
-import io.balsa.server.kernel.lifecycle.Rules.Decision.Refuse;
-import io.balsa.server.kernel.lifecycle.Rules.Decision.Wait;
+import io.balsa.server.kernel.lifecycle.Decision.Refuse;
+import io.balsa.server.kernel.lifecycle.Decision.Wait;
+import io.balsa.server.kernel.lifecycle.LocalState.Empty;
 import io.balsa.wire.v1.JoinRequest;
 
 import org.jspecify.annotations.Nullable;
@@ -11,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The part of the [Rules] that keeps a member from founding an empty cluster in the place of one
-/// that has served. Each method returns null if the member may go on.
+/// The part of the [LifecycleRules] that keeps a member from founding an empty cluster in the place
+/// of one that has served. Each method returns null if the member may go on.
 record FoundingRules(Intent intent, Survey survey, Empty disk) {
     private static final String REMEDIES =
             "To restore it, run 'balsa restore', or set restore.from. To start without its data,"
@@ -79,7 +78,7 @@ record FoundingRules(Intent intent, Survey survey, Empty disk) {
                             .formatted(
                                     own.get().getCluster(), Survey.addresses(own.get()).toList()));
         }
-        return survey.waitedNanos() < Rules.LEADER_CALL_NANOS
+        return survey.waitedNanos() < LifecycleRules.LEADER_CALL_NANOS
                 ? new Wait(
                         "about to found a cluster, unless an existing one calls this member", true)
                 : null;

@@ -1,6 +1,7 @@
 package io.balsa.server.kernel.lifecycle;
 
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
 import io.balsa.raft.net.Identity;
 import io.balsa.server.kernel.membership.Address;
 import io.balsa.server.kernel.membership.Automation;
@@ -8,7 +9,9 @@ import io.balsa.wire.v1.JoinResponse;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.random.RandomGenerator;
 
@@ -122,6 +125,24 @@ public record Intent(
                     case Unusable _ -> List.<Address>of();
                 };
         return all.stream().filter(each -> !each.equals(address)).toList();
+    }
+
+    /// The configured addresses, and those of the other members.
+    Set<Address> others(Identity self, Membership membership) {
+        var others = new LinkedHashSet<>(contacts());
+        membership
+                .addresses()
+                .forEach((member, at) -> {
+                    if (!member.equals(self.member())) {
+                        others.add(Address.parse(at));
+                    }
+                });
+        others.remove(address);
+        return others;
+    }
+
+    boolean isAddressOf(JoinResponse.Member member) {
+        return member.getPeerAddress().equals(address.toString());
     }
 
     /// Whether another member lists this one: its address, and its name or else its id. An address

@@ -3,8 +3,8 @@ package io.balsa.server.kernel.lifecycle;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.server.kernel.lifecycle.Holdings.Running;
-import io.balsa.server.kernel.lifecycle.Rules.Decision.Resume;
+import io.balsa.server.kernel.lifecycle.Decision.Resume;
+import io.balsa.server.kernel.lifecycle.LocalState.Running;
 import io.balsa.server.kernel.request.NotAMember;
 import io.balsa.wire.v1.JoinResponse;
 
@@ -12,8 +12,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.BinaryOperator;
 
-/// The part of the [Rules] for a member whose directory is an older copy, as the [Generations]
-/// show.
+/// The part of the [LifecycleRules] for a member whose directory is an older copy, as the
+/// [Generations] show.
 ///
 /// It may have acknowledged entries that it no longer has, and with its vote a member that lacks
 /// them too could be elected. So it takes no part in elections until a leader has caught it up. If

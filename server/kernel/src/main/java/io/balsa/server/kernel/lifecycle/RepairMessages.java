@@ -20,7 +20,7 @@ import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.spi.Entry;
-import io.balsa.server.kernel.lifecycle.Rules.Decision.Ask;
+import io.balsa.server.kernel.lifecycle.Decision.Ask;
 import io.balsa.server.kernel.membership.Address;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinRequest.Action;

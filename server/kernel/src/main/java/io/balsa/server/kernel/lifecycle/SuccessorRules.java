@@ -1,11 +1,10 @@
 package io.balsa.server.kernel.lifecycle;
 
-import io.balsa.server.kernel.lifecycle.Holdings.Stopped;
+import io.balsa.server.kernel.lifecycle.Decision.Ask;
+import io.balsa.server.kernel.lifecycle.Decision.Refuse;
+import io.balsa.server.kernel.lifecycle.Decision.Wait;
 import io.balsa.server.kernel.lifecycle.Intent.Discovery;
-import io.balsa.server.kernel.lifecycle.Rules.Decision;
-import io.balsa.server.kernel.lifecycle.Rules.Decision.Ask;
-import io.balsa.server.kernel.lifecycle.Rules.Decision.Refuse;
-import io.balsa.server.kernel.lifecycle.Rules.Decision.Wait;
+import io.balsa.server.kernel.lifecycle.LocalState.Stopped;
 import io.balsa.server.kernel.membership.Address;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinResponse;
@@ -15,7 +14,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The part of the [Rules] that says when a forced or restored member may begin its new cluster.
+/// The part of the [LifecycleRules] that says when a forced or restored member may begin its new
+/// cluster.
 ///
 /// Once it has a leader, that cluster stops its predecessor, whose later writes it lacks. So the
 /// member begins only while no cluster at its peers' addresses has a leader or could elect one. It
@@ -49,7 +49,8 @@ record SuccessorRules(Intent intent, Survey survey, Stopped disk, Set<Address> p
                                                         : ", and with an empty data directory")))
                 .findFirst()
                 .orElseGet(() ->
-                        survey.isComplete() || survey.waitedNanos() >= Rules.LEADER_CALL_NANOS
+                        survey.isComplete()
+                                        || survey.waitedNanos() >= LifecycleRules.LEADER_CALL_NANOS
                                 ? new Decision.Force()
                                 : new Wait(
                                         "about to force a new cluster, unless the others respond",
@@ -160,7 +161,7 @@ record SuccessorRules(Intent intent, Survey survey, Stopped disk, Set<Address> p
 
     /// Its configuration need not name the old members, but they know its address.
     private Decision afterCallers() {
-        return survey.waitedNanos() < Rules.LEADER_CALL_NANOS
+        return survey.waitedNanos() < LifecycleRules.LEADER_CALL_NANOS
                 ? new Wait(
                         "this member was restored, and first lets its former cluster call it", true)
                 : new Decision.ConfirmRestore();

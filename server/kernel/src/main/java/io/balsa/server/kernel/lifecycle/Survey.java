@@ -7,13 +7,13 @@ import io.balsa.raft.log.repair.CommitRecord;
 import io.balsa.raft.log.repair.Inventory;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.model.Membership;
 import io.balsa.raft.net.Identity;
 import io.balsa.raft.node.recovery.GuardedLog;
-import io.balsa.server.kernel.lifecycle.Rules.Decision;
-import io.balsa.server.kernel.lifecycle.Supervisor.PeerNetwork;
 import io.balsa.server.kernel.membership.Address;
 import io.balsa.server.kernel.request.FailureCauses;
 import io.balsa.server.kernel.runtime.Scheduler;
+import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinRequest.Action;
 import io.balsa.wire.v1.JoinResponse;
 
@@ -423,5 +423,35 @@ record Survey(
         return response.getMembersList().stream()
                 .filter(member -> member.getId() == response.getLeaderId())
                 .map(JoinResponse.Member::getPeerAddress);
+    }
+
+    /// Whether a request has been sent. Otherwise the rules decide on what the member knows alone.
+    boolean isTaken() {
+        return action() != null;
+    }
+
+    /// Of two histories, the one with a leader or with a majority of the voters goes on.
+    boolean outvotes(JoinResponse own, Membership membership) {
+        var others = conflicts(own);
+        var voters =
+                membership.voters().stream()
+                        .filter(id ->
+                                others.stream()
+                                        .anyMatch(other -> other.getMemberId() == id.value()));
+        return others.stream().anyMatch(Survey::leads)
+                || 2 * voters.count() > membership.voters().size();
+    }
+
+    /// The request to the leaders of `cluster` that they add this member.
+    Decision.Ask askToAdd(Intent intent, long cluster, Intent.Discovery way) {
+        return new Decision.Ask(
+                leaders(cluster),
+                JoinRequest.newBuilder()
+                        .setAction(Action.ADD)
+                        .setCluster(cluster)
+                        .setName(intent.name())
+                        .setPeerAddress(intent.address().toString())
+                        .setAdminToken(way.adminToken())
+                        .build());
     }
 }

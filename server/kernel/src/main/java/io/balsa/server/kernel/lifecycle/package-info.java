@@ -1,5 +1,8 @@
-/// A member's life, from an empty directory to its removal. [Supervisor] runs it, and [Rules]
-/// decides each step from an [Intent], the [Holdings] of the data directory, and a [Survey].
+/// A member's life, from an empty directory to its removal.
+///
+/// Start with [Attempt], which a [Supervisor] runs. It asks the [LifecycleRules] for a [Decision],
+/// from an [Intent], the [LocalState] of the data directory, and a [Survey] of the other members.
+/// The decision moves it from one [Stage] to the next.
 @NullMarked
 package io.balsa.server.kernel.lifecycle;
 

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.server.kernel.lifecycle.Supervisor.PeerNetwork;
-import io.balsa.server.kernel.lifecycle.Supervisor.Platform;
 import io.balsa.server.kernel.membership.Address;
 import io.balsa.server.kernel.membership.Automation;
 import io.balsa.server.kernel.runtime.ManualScheduler;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.testkit.network.FreePorts;
-import io.balsa.server.kernel.lifecycle.Supervisor.PeerNetwork;
+import io.balsa.server.kernel.lifecycle.PeerNetwork;
 import io.balsa.server.kernel.membership.Address;
 import io.balsa.server.main.config.ConfigReader;
 import io.balsa.testkit.TestCluster;

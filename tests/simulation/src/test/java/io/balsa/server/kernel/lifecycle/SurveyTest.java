@@ -48,7 +48,7 @@ class SurveyTest {
     @Test
     void isNeverHandledWithinTheStepThatTakesIt() {
         var handler = new CompletableFuture<Thread>();
-        var ask = new Rules.Decision.Ask(List.of(), JoinRequest.getDefaultInstance());
+        var ask = new Decision.Ask(List.of(), JoinRequest.getDefaultInstance());
 
         var _ =
                 Survey.take(
@@ -73,7 +73,7 @@ class SurveyTest {
                                 completedFuture(
                                         new TreeMap<>(
                                                 Map.of("a:1", calls.get(names.indexOf(name))))),
-                        new Rules.Decision.Ask(names, JoinRequest.getDefaultInstance()),
+                        new Decision.Ask(names, JoinRequest.getDefaultInstance()),
                         new PromptScheduler(),
                         1,
                         _ -> true,
@@ -98,7 +98,7 @@ class SurveyTest {
                                 (name, _) ->
                                         arrival.thenApply(_ ->
                                                 new TreeMap<>(Map.of(name.toString(), response))),
-                                new Rules.Decision.Ask(names, JoinRequest.getDefaultInstance()),
+                                new Decision.Ask(names, JoinRequest.getDefaultInstance()),
                                 new PromptScheduler(thread),
                                 1,
                                 _ -> true,

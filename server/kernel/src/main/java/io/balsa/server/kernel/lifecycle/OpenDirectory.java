@@ -14,9 +14,8 @@ import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.net.Identity;
 import io.balsa.raft.node.recovery.GuardedLog;
-import io.balsa.server.kernel.lifecycle.Holdings.Stopped;
-import io.balsa.server.kernel.lifecycle.Supervisor.Platform;
-import io.balsa.server.kernel.lifecycle.Supervisor.Storage;
+import io.balsa.server.kernel.lifecycle.LocalState.Stopped;
+import io.balsa.server.kernel.lifecycle.Platform.Storage;
 import io.balsa.server.kernel.membership.ForcedMembership;
 import io.balsa.server.kernel.request.NotAMember;
 
@@ -30,8 +29,8 @@ import java.util.List;
 
 /// The data directory of a member that has not started yet: what it holds, and the ways to change
 /// that. Not thread-safe.
-final class Opened {
-    private static final Logger LOG = LoggerFactory.getLogger(Opened.class);
+final class OpenDirectory {
+    private static final Logger LOG = LoggerFactory.getLogger(OpenDirectory.class);
 
     private static final int COPY_BYTES = 1 << 20;
 
@@ -40,7 +39,7 @@ final class Opened {
 
     private final StoredMember stored;
 
-    Opened(Storage storage) throws IOException {
+    OpenDirectory(Storage storage) throws IOException {
         this.storage = storage;
         files = new RecoveryFiles(storage.recovery());
         stored = new StoredMember(storage.log(), storage.snapshots(), files.record());

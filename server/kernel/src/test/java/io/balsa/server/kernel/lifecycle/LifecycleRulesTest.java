@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.net.Identity;
-import io.balsa.server.kernel.lifecycle.Rules.Decision.Ask;
-import io.balsa.server.kernel.lifecycle.Rules.Decision.Refuse;
-import io.balsa.server.kernel.lifecycle.Rules.Decision.Start;
+import io.balsa.server.kernel.lifecycle.Decision.Ask;
+import io.balsa.server.kernel.lifecycle.Decision.Refuse;
+import io.balsa.server.kernel.lifecycle.Decision.Start;
 import io.balsa.server.kernel.membership.Address;
 import io.balsa.server.kernel.membership.Automation;
 import io.balsa.wire.v1.JoinRequest.Action;
@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-class RulesTest {
+class LifecycleRulesTest {
     private static final Survey NO_RESPONSES =
             new Survey(
                     Action.DESCRIBE,
@@ -50,9 +50,9 @@ class RulesTest {
 
         var ask =
                 (Ask)
-                        Rules.decide(
+                        LifecycleRules.decide(
                                 intent,
-                                new Holdings.Empty(),
+                                new LocalState.Empty(),
                                 Survey.NONE.with(List.of(), earlier, 0));
 
         assertThat(ask.addresses().contains(Address.parse(listed))).isEqualTo(isAsked);
@@ -85,11 +85,11 @@ class RulesTest {
         var description =
                 JoinResponse.newBuilder().addAllPredecessors(isRestored ? List.of(6L) : List.of());
         var disk =
-                new Holdings.Stopped(
+                new LocalState.Stopped(
                         self, membership, description.build(), false, null, "", false, false);
 
         meansThisCluster.forEach((way, isMeant) ->
-                assertThat(Rules.decide(intent(own, way), disk, NO_RESPONSES))
+                assertThat(LifecycleRules.decide(intent(own, way), disk, NO_RESPONSES))
                         .as("%s", way)
                         .isInstanceOf(isLeftOver && !isMeant ? Refuse.class : Start.class));
     }
@@ -104,10 +104,10 @@ class RulesTest {
         var next = Intent.restoredCluster(0, "saved.db", random);
         var intent = new Intent("a", own, null, 0, next, way, false, true, Automation.NONE, 1);
         var timeline = "%016x-0".formatted(Intent.restoredCluster(0, earlierSource, random));
-        var disk = new Holdings.Empty(new Holdings.Backups(List.of(timeline), ""));
+        var disk = new LocalState.Empty(new LocalState.Backups(List.of(timeline), ""));
 
-        assertThat(Rules.decide(intent, disk, NO_RESPONSES))
-                .isInstanceOf(waits ? Rules.Decision.Wait.class : Rules.Decision.Restore.class);
+        assertThat(LifecycleRules.decide(intent, disk, NO_RESPONSES))
+                .isInstanceOf(waits ? Decision.Wait.class : Decision.Restore.class);
     }
 
     private static Intent intent(String own, Intent.Way way) {

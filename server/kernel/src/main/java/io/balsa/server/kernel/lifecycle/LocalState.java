@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Set;
 
 /// What the data directory holds.
-sealed interface Holdings {
+sealed interface LocalState {
     /// It has no owner.
     ///
     /// @param backups null unless the destination of the backup has just been read
-    record Empty(@Nullable Backups backups) implements Holdings {
+    record Empty(@Nullable Backups backups) implements LocalState {
         Empty() {
             this(null);
         }
@@ -47,7 +47,7 @@ sealed interface Holdings {
             String superseded,
             boolean wasForced,
             boolean isJustRestored)
-            implements Holdings {
+            implements LocalState {
         Stopped confirmed() {
             return new Stopped(
                     identity,
@@ -82,5 +82,5 @@ sealed interface Holdings {
             Set<Long> reported,
             boolean hasAlarm,
             Set<MemberId> divergedFrom)
-            implements Holdings {}
+            implements LocalState {}
 }
