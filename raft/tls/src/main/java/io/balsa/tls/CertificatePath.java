@@ -32,9 +32,19 @@ import java.util.stream.Stream;
 
 /// The search for a path from a certificate to a trusted CA, by the rules of Go's `crypto/x509`.
 ///
-/// The JDK applies hardly any rule to a trusted certificate itself. Here, every certificate of the
-/// path is subject to all of them. A signature is verified only with a key that is already known to
-/// be trusted, and no message contains what the other side has sent.
+/// Balsa must accept the certificates that etcd accepts, and no others. The JDK's PKIX builder
+/// cannot be configured to do that:
+///
+/// - It treats a trusted CA as a name and a key, and ignores its expiry, path length and key usage.
+///   It rejects a `TrustAnchor` with name constraints as unsupported.
+/// - It ignores the extended key usage of CAs.
+/// - It rejects some chains that etcd accepts, and checks can be added to it but not removed.
+/// - Which algorithms it accepts depends on the JVM's `jdk.certpath.disabledAlgorithms`.
+///
+/// So only the search and Go's rules are here; `GoParityTest` lists them. Parsing, signatures and
+/// policies are the JDK's, and the matching of name constraints is Bouncy Castle's. Every
+/// certificate of the path is subject to all rules. A signature is verified only with a key that is
+/// already known to be trusted, and no message contains what the other side has sent.
 final class CertificatePath {
     private static final int CANDIDATES_MAX = 100;
 

@@ -5,6 +5,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /// An immutable histogram of durations. Values are accurate to one part in sixteen.
+///
+/// The buckets are those of an HdrHistogram with one significant digit. That library is not used
+/// because it keeps no exact sum, which Prometheus needs for `_sum` and for every average, and
+/// because it would be one more dependency of every application that embeds the Raft library. The
+/// load generators, which need finer percentiles and no sum, do use it.
 public final class Histogram {
     private static final int FINE_BITS = 4;
     private static final int FINE = 1 << FINE_BITS;
