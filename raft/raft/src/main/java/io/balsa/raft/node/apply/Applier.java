@@ -33,9 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +76,8 @@ import java.util.function.LongConsumer;
 /// immediately, because the state may be inconsistent, and fails the member. An exception from a
 /// query fails only that read. After a [Machine.StorageFault], the lane instead rebuilds the state
 /// from the latest snapshot and the log. Until it is back where it was, it runs no read and takes
-/// no snapshot, so nobody sees the state go back.
+/// no snapshot, so nobody sees the state go back. [ApplyPhase] has these states and their
+/// transitions.
 ///
 /// The lane persists nothing itself: after a crash, it resumes from the later of the latest
 /// snapshot and a durable state machine's last applied entry, and replays the log as the commit
@@ -121,7 +120,6 @@ public final class Applier<R> {
     private volatile Runnable onRun = () -> {};
     private volatile Runnable fetchSnapshot = () -> {};
     private volatile LongConsumer onRestoring = bytes -> {};
-    private volatile boolean isOpening;
     private final Consumer<List<PendingRequest.Read<?>>> readRunner = this::runReads;
     private long appliedCommands;
 
@@ -136,19 +134,16 @@ public final class Applier<R> {
     /// The last entry that the event loop has passed to this lane.
     private long committedIndex;
 
-    /// Whether the lane applies nothing before `retryAt`.
-    private volatile boolean isPaused;
-
-    private long retryAt;
-
-    /// Whether the state must be rebuilt.
-    private volatile boolean isDamaged;
+    /// Changed on the lane only.
+    private volatile ApplyPhase phase;
 
     /// The applied index before the state was damaged.
     private volatile long rebuildsThrough;
 
-    /// The recent storage faults.
+    /// The recent storage faults. They count until long after the last pause has ended.
     private int faults;
+
+    private long pauseEnd;
 
     private long listenerWakeAt = Long.MAX_VALUE;
 
@@ -159,7 +154,6 @@ public final class Applier<R> {
     private volatile boolean isClosed;
 
     /// @param found the state recovered from disk
-    /// @param snapshots null if this member takes none
     /// @param logReader runs tasks that read the log
     public Applier(
             RaftSetup<R> setup,
@@ -190,7 +184,7 @@ public final class Applier<R> {
         } else if (machine.recovers()) {
             queue.add(new Work.Open<>());
         }
-        isOpening = !queue.isEmpty();
+        phase = queue.isEmpty() ? new ApplyPhase.Applying() : new ApplyPhase.Opening();
         machine.onDamage(
                 fault -> {
                     queue.add(new Work.Rebuild<>(fault));
@@ -221,7 +215,7 @@ public final class Applier<R> {
 
     /// True until the state machine has tried to load what was on disk at the start. Thread-safe.
     public boolean isOpening() {
-        return isOpening;
+        return phase instanceof ApplyPhase.Opening;
     }
 
     /// Passes a digest of the applied entries to `listener` at the end of each span, on the apply
@@ -281,7 +275,7 @@ public final class Applier<R> {
     }
 
     private boolean isIdle() {
-        return nextWork() == null && isIntact() && !isClosed && isLate == null;
+        return nextWork() == null && isIntact() && !isClosed && !isStopping();
     }
 
     /// Falls back to running reads on the lane.
@@ -312,7 +306,10 @@ public final class Applier<R> {
     /// Schedules a run at this time at the latest, even without work. Only call this on the lane.
     public void wakeAt(long nanos) {
         listenerWakeAt = nanos;
-        lane.wakeAt(isPaused ? Math.min(nanos, retryAt) : nanos);
+        lane.wakeAt(
+                phase instanceof ApplyPhase.Paused paused
+                        ? Math.min(nanos, paused.retryAt())
+                        : nanos);
     }
 
     /// The work in progress, or the next; null if there is none. Can be called on any thread.
@@ -324,13 +321,13 @@ public final class Applier<R> {
 
     /// Whether the lane waits to repeat a command or a rebuild. Can be called on any thread.
     boolean isPaused() {
-        return isPaused;
+        return phase instanceof ApplyPhase.Paused;
     }
 
     /// Whether the state is that of [#appliedIndex], and not being rebuilt. Can be called on any
     /// thread.
     public boolean isIntact() {
-        return !isDamaged && state.index() >= rebuildsThrough;
+        return !phase.isStateLost() && state.index() >= rebuildsThrough;
     }
 
     /// See [Machine.Repairable]. Can be called on any thread.
@@ -379,6 +376,10 @@ public final class Applier<R> {
         this.isLate = isLate;
     }
 
+    private boolean isStopping() {
+        return isLate != null;
+    }
+
     private boolean mustAbandon() {
         var late = isLate;
         return late != null && late.getAsBoolean();
@@ -416,8 +417,8 @@ public final class Applier<R> {
         thread = Thread.currentThread();
         slice.begin();
         try {
-            if (isPaused && !isClosed) {
-                retryIfDue();
+            if (phase instanceof ApplyPhase.Paused paused && !isClosed) {
+                resumeIfDue(paused);
             }
             for (var done = 0; !isClosed && !mustAbandon(); done++) {
                 var rest = interrupted;
@@ -428,7 +429,7 @@ public final class Applier<R> {
                         done == ITEMS_PER_RUN_MAX
                                 || (done > 0 && rest instanceof Work.Apply)
                                 || slice.isOverForReads();
-                if (mustYield && isLate == null) {
+                if (mustYield && !isStopping()) {
                     lane.wake();
                     return;
                 }
@@ -445,7 +446,7 @@ public final class Applier<R> {
             }
         } catch (IOException | RuntimeException | Error e) {
             isClosed = true;
-            if (isLate == null) {
+            if (!isStopping()) {
                 onFailure.accept(e);
             }
         } finally {
@@ -468,13 +469,13 @@ public final class Applier<R> {
         try {
             execute(work);
         } catch (UnavailableException unavailable) {
-            pause(RETRY_NANOS);
+            pause(phase.pausedUntil(runtime.now() + RETRY_NANOS));
             afterApply();
         } catch (StorageFault fault) {
             onFault(fault);
         }
-        if (isOpening) {
-            isOpening = false;
+        if (isOpening()) {
+            phase = phase.loaded();
         }
         Callbacks.clearInterrupt();
         if (!inDoubt.isEmpty() && isIntact()) {
@@ -493,7 +494,7 @@ public final class Applier<R> {
             case Work.Open<R>() -> onOpen();
             case Work.Rebuild<R>(var fault) -> onFault(fault);
             case Work.Restore<R>(var metadata) -> onRestore(metadata);
-            case Work.CheckSnapshot<R>() -> considerNow();
+            case Work.CheckSnapshot<R>() -> takeSnapshotIfDue();
             case Work.Read<R>(var index, var queries) -> onRead(index, queries);
             case Work.End<R>(var index) -> {
                 awaited.end(index);
@@ -505,17 +506,17 @@ public final class Applier<R> {
 
     // ---- Faults ----
 
-    private void pause(long nanos) {
-        isPaused = true;
-        retryAt = runtime.now() + nanos;
+    private void pause(ApplyPhase.Paused paused) {
+        phase = paused;
+        pauseEnd = paused.retryAt();
         wakeAt(listenerWakeAt);
     }
 
     private void onFault(StorageFault fault) {
-        if (isDamaged && isPaused) {
+        if (phase instanceof ApplyPhase.Damaged) {
             return;
         }
-        faults = faults > 0 && runtime.now() - retryAt < 6 * REBUILDS.maxNanos() ? faults + 1 : 1;
+        faults = faults > 0 && runtime.now() - pauseEnd < 6 * REBUILDS.maxNanos() ? faults + 1 : 1;
         var nanos = REBUILDS.nanos(faults - 1);
         log.error(
                 "{}. Rebuilding the state in {} ms, from {}",
@@ -525,36 +526,35 @@ public final class Applier<R> {
                         ? "the latest snapshot and the log"
                         : "a snapshot of the leader if one arrives");
         rebuildsThrough = appliedIndex();
-        isDamaged = true;
+        pause(new ApplyPhase.Damaged(runtime.now() + nanos));
         if (faults > 1) {
             fetchSnapshot.run();
         }
-        pause(nanos);
-        considerNow();
+        takeSnapshotIfDue();
     }
 
     /// A snapshot that was received meanwhile skips a command whose state was unavailable.
-    private void retryIfDue() {
+    private void resumeIfDue(ApplyPhase.Paused paused) {
         var now = runtime.now();
-        if (now >= retryAt && interrupted == null) {
-            isPaused = false;
+        if (now >= paused.retryAt() && interrupted == null) {
+            phase = paused.resumed();
             reads.expire(now);
             interrupted = new Work.Open<>();
-        } else if (now >= retryAt) {
-            retryAt = now + RETRY_NANOS;
+        } else if (now >= paused.retryAt()) {
+            pause(paused.pausedUntil(now + RETRY_NANOS));
         }
         wakeAt(listenerWakeAt > now ? listenerWakeAt : Long.MAX_VALUE);
     }
 
     private void onOpen() throws IOException {
         var latest = snapshotStore.latest();
-        if (latest != null && (isDamaged || latest.last().index() > state.index())) {
+        if (latest != null && (phase.isStateLost() || latest.last().index() > state.index())) {
             restoreLatest(latest);
         } else if (latest == null && machine.recovers()) {
             state.reopen();
             awaited.skipThrough(state.index());
         }
-        isDamaged = false;
+        phase = phase.loaded();
         onApply(committedIndex, null);
     }
 
@@ -562,7 +562,7 @@ public final class Applier<R> {
 
     private void onApply(long index, @Nullable List<Entry> entries) {
         committedIndex = Math.max(committedIndex, index);
-        if (!isPaused) {
+        if (!isPaused()) {
             applyThrough(index, entries);
         }
         afterApply();
@@ -571,7 +571,7 @@ public final class Applier<R> {
     private void afterApply() {
         if (isIntact()) {
             reads.runThrough(state.index(), readRunner);
-            considerNow();
+            takeSnapshotIfDue();
         }
     }
 
@@ -605,6 +605,7 @@ public final class Applier<R> {
     }
 
     private void applyAll(long index, List<Entry> entries) {
+        check(phase instanceof ApplyPhase.Applying, "entries are applied only to a loaded state");
         for (var next = (int) (state.index() + 1 - entries.getFirst().id().index());
                 next < entries.size();
                 next++) {
@@ -630,8 +631,8 @@ public final class Applier<R> {
         return !entries.isEmpty() && entries.getFirst().id().index() <= state.index() + 1;
     }
 
-    private void considerNow() {
-        if (isDamaged) {
+    private void takeSnapshotIfDue() {
+        if (phase.isStateLost()) {
             snapshots.reject(
                     new IOException("the state is damaged, and is being rebuilt: retry later"));
         } else if (isIntact()) {
@@ -641,7 +642,7 @@ public final class Applier<R> {
 
     private void onRestore(SnapshotMetadata metadata) throws IOException {
         committedIndex = Math.max(committedIndex, metadata.last().index());
-        if (metadata.last().index() <= state.index() || isDamaged) {
+        if (metadata.last().index() <= state.index() || phase.isStateLost()) {
             return;
         }
         if (hasNoView()) {
@@ -661,12 +662,13 @@ public final class Applier<R> {
             check(
                     last.index() >= metadata.last().index(),
                     "a snapshot is kept until there is a newer one");
-            state.restore(snapshot.metadata(), new Content(content));
+            state.restore(
+                    snapshot.metadata(), new RestoreStream(content, this::isStopping, onRestoring));
             awaited.skipThrough(last.index());
             awaited.enter(last.term());
         } catch (IOException e) {
             var failure = new InstallFailure(e, 0, state.index());
-            if (isLate == null && failure.hasCode()) {
+            if (!isStopping() && failure.hasCode()) {
                 failure.fields()
                         .log(
                                 LOG,
@@ -724,7 +726,7 @@ public final class Applier<R> {
     private void runReads(List<PendingRequest.Read<?>> queries) {
         slice.beginReads();
         for (var next = 0; next < queries.size(); next++) {
-            if ((slice.isOverForReads() && isLate == null) || isDamaged) {
+            if ((slice.isOverForReads() && !isStopping()) || phase.isStateLost()) {
                 queue.add(new Work.Read<>(0, queries.subList(next, queries.size())));
                 return;
             }
@@ -765,34 +767,5 @@ public final class Applier<R> {
         }
         callers.forEach(caller -> caller.fail(maybeApplied));
         reads.failAll(unread);
-    }
-
-    /// The stream from which a state machine is restored. Fails when the member stops.
-    private final class Content extends FilterInputStream {
-        Content(InputStream content) {
-            super(content);
-        }
-
-        @Override
-        public int read() throws IOException {
-            checkNotStopping();
-            var next = super.read();
-            onRestoring.accept(next < 0 ? 0 : 1);
-            return next;
-        }
-
-        @Override
-        public int read(byte[] target, int offset, int length) throws IOException {
-            checkNotStopping();
-            var bytes = super.read(target, offset, length);
-            onRestoring.accept(Math.max(0, bytes));
-            return bytes;
-        }
-
-        private void checkNotStopping() throws IOException {
-            if (isLate != null) {
-                throw new IOException("the member is stopping");
-            }
-        }
     }
 }

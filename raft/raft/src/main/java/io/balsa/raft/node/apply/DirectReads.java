@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Runs reads on their callers' executors while the apply lane is idle . These threads never wait
+/// Runs reads on their callers' executors while the apply lane is idle. These threads never wait
 /// for the lane.
 final class DirectReads {
     /// Guards the state machine.

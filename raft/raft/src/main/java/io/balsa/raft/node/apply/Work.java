@@ -25,7 +25,7 @@ sealed interface Work<R> {
     /// Apply entries up to `index`, once the read lane has the next ones.
     record Fetch<R>(long index, CompletableFuture<List<Entry>> entries) implements Work<R> {}
 
-    /// Open a state machine that has no snapshot to restore.
+    /// Load the state at the start or after a pause, and apply what is committed.
     record Open<R>() implements Work<R> {}
 
     /// Rebuild the state, because damage was found.
