@@ -84,9 +84,9 @@ import io.balsa.raft.StateView;
 import io.balsa.raft.log.directory.DataDirectory;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.machine.Machine;
-import io.balsa.raft.node.machine.Machine.UnavailableException;
+import io.balsa.raft.spi.Repairable;
 import io.balsa.raft.spi.StateFiles;
+import io.balsa.raft.spi.StateUnavailableException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -132,8 +132,8 @@ import java.util.stream.Stream;
 /// Values are on disk. A result is returned directly only if all its values are cached; otherwise
 /// it is deferred. The apply thread reads the disk only for a command whose outcome depends on a
 /// value that is not cached: a value compare, or a put that keeps the value. If it cannot read one,
-/// [#apply] throws [UnavailableException] before any change, unless the log has declared that value
-/// lost: then every member rejects the command.
+/// [#apply] throws [StateUnavailableException] before any change, unless the log has declared that
+/// value lost: then every member rejects the command.
 ///
 /// ## Crashes
 ///
@@ -147,7 +147,7 @@ public final class KvStore
                 Incremental,
                 StateFiles.Owner,
                 Digesting,
-                Machine.Repairable,
+                Repairable,
                 Closeable {
     /// The highest cluster version that this build supports, which is also the format version of a
     /// directory that has it. Increment it for any change that older builds could not read or apply
@@ -378,7 +378,7 @@ public final class KvStore
                     serial == null
                             ? executeNew(command, execution(command))
                             : executeOnce(owner, command, serial));
-        } catch (UnavailableException unavailable) {
+        } catch (StateUnavailableException unavailable) {
             isWaitingForValue = true;
             throw unavailable;
         }

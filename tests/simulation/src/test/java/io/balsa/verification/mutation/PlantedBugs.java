@@ -174,8 +174,8 @@ final class PlantedBugs {
                         ExactlyOnce.class,
                         inFile(
                                 "a write is applied again after its evicted session was reopened",
-                                LIBRARY + "node/session/SessionTable.java",
-                                new Change("serial.seenRevision() < before.revision()", "false"))),
+                                LIBRARY + "spi/SessionTable.java",
+                                new Change("request.seenRevision() < before.revision()", "false"))),
                 new Case(
                         search,
                         HistoryLastsUntilCompacted.class,

@@ -21,12 +21,13 @@ import io.balsa.raft.node.apply.PendingRequest.Command;
 import io.balsa.raft.node.digest.EntriesDigest;
 import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.machine.Machine.StorageFault;
-import io.balsa.raft.node.machine.Machine.UnavailableException;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.snapshot.InstallFailure;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
 import io.balsa.raft.node.version.VersionGate;
 import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.Repairable;
+import io.balsa.raft.spi.StateUnavailableException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -330,7 +331,7 @@ public final class Applier<R> {
         return !phase.isStateLost() && state.index() >= rebuildsThrough;
     }
 
-    /// See [Machine.Repairable]. Can be called on any thread.
+    /// See [Repairable]. Can be called on any thread.
     public boolean needsRepair() {
         return machine.needsRepair();
     }
@@ -468,7 +469,7 @@ public final class Applier<R> {
     private void attempt(Work<R> work) throws IOException {
         try {
             execute(work);
-        } catch (UnavailableException unavailable) {
+        } catch (StateUnavailableException unavailable) {
             pause(phase.pausedUntil(runtime.now() + RETRY_NANOS));
             afterApply();
         } catch (StorageFault fault) {

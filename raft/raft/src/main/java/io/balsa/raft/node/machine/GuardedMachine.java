@@ -17,7 +17,9 @@ import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.Repairable;
 import io.balsa.raft.spi.StateFiles;
+import io.balsa.raft.spi.StateUnavailableException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -130,7 +132,7 @@ final class GuardedMachine<R> implements Machine<R> {
 
     private RuntimeException ofCommand(EntryId id, Callbacks.Failure failure) {
         var thrown = failure.thrown();
-        if (thrown instanceof UnavailableException unavailable) {
+        if (thrown instanceof StateUnavailableException unavailable) {
             return unavailable;
         }
         var place = "while applying entry %d (term %d)".formatted(id.index(), id.term());

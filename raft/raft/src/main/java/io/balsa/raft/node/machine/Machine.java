@@ -9,7 +9,9 @@ import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.Repairable;
 import io.balsa.raft.spi.StateFiles;
+import io.balsa.raft.spi.StateUnavailableException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +25,8 @@ import java.util.function.Consumer;
 /// A [StateMachine] with all optional abilities in one interface, so that it can be wrapped. Those
 /// that it lacks return null. Used by one thread at a time.
 ///
-/// A method throws [StorageFault] if the state must be rebuilt, and [UnavailableException] if a
-/// command must be repeated. Any other unchecked exception stops the member.
+/// A method throws [StorageFault] if the state must be rebuilt, and [StateUnavailableException] if
+/// a command must be repeated. Any other unchecked exception stops the member.
 public interface Machine<R> extends StateMachine<R> {
     /// Adapts an application's state machine.
     ///
@@ -103,14 +105,6 @@ public interface Machine<R> extends StateMachine<R> {
     /// Called last.
     void close();
 
-    /// A state machine of Balsa's own that restores a snapshot despite damaged files, and repairs
-    /// them from other members afterwards. A new member is not promoted before that, because the
-    /// voters that it replaces may have the only copy.
-    interface Repairable {
-        /// Runs on the event loop, so it must not block.
-        boolean needsRepair();
-    }
-
     /// The state machine's disk has failed, so its state is unknown.
     final class StorageFault extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -133,17 +127,6 @@ public interface Machine<R> extends StateMachine<R> {
 
         public RaftException reason() {
             return reason;
-        }
-    }
-
-    /// Thrown by `apply` if it cannot read a part of its own state that the command needs, and has
-    /// changed nothing. The member applies the command again after a pause, so that local damage
-    /// never changes a result. Meanwhile it replicates, takes snapshots and serves local reads.
-    final class UnavailableException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        public UnavailableException(String message, Throwable cause) {
-            super(message, cause);
         }
     }
 }

@@ -7,9 +7,8 @@ import io.balsa.raft.RaftException;
 import io.balsa.raft.RequestId;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.session.SessionTable;
-import io.balsa.raft.node.session.SessionTable.SessionState;
 import io.balsa.raft.spi.Entry;
+import io.balsa.raft.spi.SessionTable;
 import io.balsa.raft.spi.StateFiles;
 
 import org.jspecify.annotations.Nullable;
@@ -303,12 +302,12 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
         }
         checkVersion(ByteBuffer.wrap(start).getLong());
         var in = new DataInputStream(content);
-        var evicted = new SessionState.Evicted(in.readLong(), false);
-        var sessions = new ArrayList<SessionState.Saved<UUID, Result>>();
+        var evicted = new SessionTable.Evicted(in.readLong(), false);
+        var sessions = new ArrayList<SessionTable.Saved<UUID, Result>>();
         for (var left = in.readInt(); left > 0; left--) {
             var name = new UUID(in.readLong(), in.readLong());
-            var beforeOpening = new SessionState.Evicted(in.readLong(), false);
-            var writes = new SessionState.Writes(in.readLong(), false);
+            var beforeOpening = new SessionTable.Evicted(in.readLong(), false);
+            var writes = new SessionTable.Writes(in.readLong(), false);
             var floor = in.readLong();
             var results = new TreeMap<Long, Result>();
             for (var count = in.readInt(); count > 0; count--) {
@@ -318,7 +317,7 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
                         serial,
                         new Result(length < 0 ? null : ByteBuffer.wrap(in.readNBytes(length))));
             }
-            sessions.add(new SessionState.Saved<>(name, beforeOpening, writes, floor, results));
+            sessions.add(new SessionTable.Saved<>(name, beforeOpening, writes, floor, results));
         }
         return new SessionTable<>(
                 new SessionTable.Frozen<>("", evicted, List.of(), sessions), new Measure());

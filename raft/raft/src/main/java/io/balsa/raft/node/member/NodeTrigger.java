@@ -104,7 +104,7 @@ public final class NodeTrigger implements Trigger {
 
     /// Makes a follower request its leader's latest snapshot, although it has the log. It restores
     /// that snapshot if it is beyond its log, or if it is stuck at an earlier entry
-    /// (`Machine.UnavailableException`).
+    /// (`StateUnavailableException`).
     public void fetchSnapshot() {
         runningMember.fetchSnapshot(false);
     }

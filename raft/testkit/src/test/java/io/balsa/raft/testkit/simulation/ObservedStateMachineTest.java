@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.machine.Machine;
-import io.balsa.raft.node.machine.Machine.UnavailableException;
+import io.balsa.raft.spi.StateUnavailableException;
 import io.balsa.raft.testkit.checker.GroupLogs;
 import io.balsa.raft.testkit.checker.PropertyChecker;
 import io.balsa.raft.testkit.checker.Violation;
@@ -32,7 +32,7 @@ class ObservedStateMachineTest {
 
     private String read() {
         if (!isReadable) {
-            throw new UnavailableException("the value is unreadable", new IOException());
+            throw new StateUnavailableException("the value is unreadable", new IOException());
         }
         return "value";
     }
@@ -43,7 +43,7 @@ class ObservedStateMachineTest {
 
     @Test
     void countsACommandAsAppliedOnlyOnceItsStateWasAvailable() {
-        assertThatThrownBy(this::apply).isInstanceOf(UnavailableException.class);
+        assertThatThrownBy(this::apply).isInstanceOf(StateUnavailableException.class);
         isReadable = true;
 
         apply();

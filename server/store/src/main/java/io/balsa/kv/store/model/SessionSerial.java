@@ -1,6 +1,6 @@
 package io.balsa.kv.store.model;
 
-import io.balsa.raft.node.session.SessionTable;
+import io.balsa.raft.spi.SessionTable;
 
 /// Makes a command idempotent, so that it is safe to retry.
 ///

@@ -9,9 +9,8 @@ import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.SessionSerial.SessionLimits;
 import io.balsa.kv.store.model.StateHash;
 import io.balsa.kv.store.mvcc.StateChecksum;
-import io.balsa.raft.node.session.SessionTable;
-import io.balsa.raft.node.session.SessionTable.Refusal;
-import io.balsa.raft.node.session.SessionTable.SessionState;
+import io.balsa.raft.spi.SessionTable;
+import io.balsa.raft.spi.SessionTable.Refusal;
 
 import org.jspecify.annotations.Nullable;
 
@@ -131,7 +130,7 @@ public final class Sessions {
             hasLostTombstones |= rest.evicted().hasLostTombstones();
             tombstones.addAll(rest.tombstones());
         }
-        var evicted = new SessionState.Evicted(revision, hasLostTombstones);
+        var evicted = new SessionTable.Evicted(revision, hasLostTombstones);
         restore(List.of(new SessionTable.Frozen<>(EVERYONE, evicted, tombstones, List.of())));
         enforceLimits();
     }
@@ -207,7 +206,7 @@ public final class Sessions {
         }
     }
 
-    private static void digest(StateChecksum digest, SessionState.Saved<Bytes, Outcome> session) {
+    private static void digest(StateChecksum digest, SessionTable.Saved<Bytes, Outcome> session) {
         digest.bytes(session.name());
         digest(digest, session.beforeOpening());
         digest.number(session.writes().lastRevision());
@@ -217,7 +216,7 @@ public final class Sessions {
         session.outcomes().forEach((serial, outcome) -> digest.number(serial + outcome.digest()));
     }
 
-    private static void digest(StateChecksum digest, SessionState.Evicted evicted) {
+    private static void digest(StateChecksum digest, SessionTable.Evicted evicted) {
         digest.number(evicted.revision());
         digest.number(evicted.hasLostTombstones() ? 1 : 0);
     }

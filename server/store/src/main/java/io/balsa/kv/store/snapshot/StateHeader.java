@@ -11,7 +11,7 @@ import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.mvcc.HistorySize;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.session.SessionTable;
+import io.balsa.raft.spi.SessionTable;
 
 import java.util.List;
 import java.util.SortedMap;

@@ -16,8 +16,7 @@ import io.balsa.kv.store.mvcc.History.KeyVersion;
 import io.balsa.kv.store.mvcc.HistorySize;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.session.SessionTable;
-import io.balsa.raft.node.session.SessionTable.SessionState;
+import io.balsa.raft.spi.SessionTable;
 
 import org.jspecify.annotations.Nullable;
 
@@ -218,7 +217,7 @@ final class StateReader {
             for (var more = in.readCount(); more > 0; more--) {
                 tombstones.add(in.readBytes());
             }
-            var sessions = new ArrayList<SessionState.Saved<Bytes, Outcome>>();
+            var sessions = new ArrayList<SessionTable.Saved<Bytes, Outcome>>();
             for (var more = in.readCount(); more > 0; more--) {
                 sessions.add(session());
             }
@@ -227,20 +226,20 @@ final class StateReader {
         return owners;
     }
 
-    private SessionState.Saved<Bytes, Outcome> session() throws IOException {
+    private SessionTable.Saved<Bytes, Outcome> session() throws IOException {
         var name = in.readBytes();
         var evicted = evicted();
-        var writes = new SessionState.Writes(in.readLong(), in.readBoolean());
+        var writes = new SessionTable.Writes(in.readLong(), in.readBoolean());
         var floor = in.readLong();
         var outcomes = new TreeMap<Long, Outcome>();
         for (var left = in.readCount(); left > 0; left--) {
             outcomes.put(in.readLong(), outcome());
         }
-        return new SessionState.Saved<>(name, evicted, writes, floor, outcomes);
+        return new SessionTable.Saved<>(name, evicted, writes, floor, outcomes);
     }
 
-    private SessionState.Evicted evicted() throws IOException {
-        return new SessionState.Evicted(in.readLong(), in.readBoolean());
+    private SessionTable.Evicted evicted() throws IOException {
+        return new SessionTable.Evicted(in.readLong(), in.readBoolean());
     }
 
     private List<Lease> leases() throws IOException {

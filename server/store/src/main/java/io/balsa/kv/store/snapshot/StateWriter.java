@@ -8,8 +8,7 @@ import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.VersionFormat;
 import io.balsa.kv.store.mvcc.History.KeyVersion;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.session.SessionTable;
-import io.balsa.raft.node.session.SessionTable.SessionState;
+import io.balsa.raft.spi.SessionTable;
 
 import org.jspecify.annotations.Nullable;
 
@@ -238,13 +237,13 @@ final class StateWriter {
         }
     }
 
-    private static void write(DataOutputStream data, SessionState.Evicted evicted)
+    private static void write(DataOutputStream data, SessionTable.Evicted evicted)
             throws IOException {
         data.writeLong(evicted.revision());
         data.writeBoolean(evicted.hasLostTombstones());
     }
 
-    private static void write(DataOutputStream data, SessionState.Saved<Bytes, Outcome> session)
+    private static void write(DataOutputStream data, SessionTable.Saved<Bytes, Outcome> session)
             throws IOException {
         write(data, session.name());
         write(data, session.beforeOpening());

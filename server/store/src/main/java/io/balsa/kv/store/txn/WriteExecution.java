@@ -19,7 +19,7 @@ import io.balsa.kv.store.model.StoreCounters.Counter;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.kv.store.mvcc.MvccStore;
 import io.balsa.kv.store.mvcc.WorkBudget;
-import io.balsa.raft.node.machine.Machine.UnavailableException;
+import io.balsa.raft.spi.StateUnavailableException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +54,7 @@ public final class WriteExecution {
 
     /// The caller must commit the changes.
     ///
-    /// @throws UnavailableException if a value that it needs is damaged; nothing has changed
+    /// @throws StateUnavailableException if a value that it needs is damaged; nothing has changed
     public LazyResult run(Operation command) {
         var result = checkAndRun(command);
         store.counters().addTransaction(compares);
@@ -67,7 +67,7 @@ public final class WriteExecution {
         try {
             plan = check.plan(command);
         } catch (ValueUnavailableException damage) {
-            throw new UnavailableException(String.valueOf(damage.getMessage()), damage);
+            throw new StateUnavailableException(String.valueOf(damage.getMessage()), damage);
         }
         var problem = plan.problem();
         if (problem != null) {

@@ -1,7 +1,4 @@
-package io.balsa.raft.node.session;
-
-import io.balsa.raft.node.session.SessionTable.SessionState.Evicted;
-import io.balsa.raft.node.session.SessionTable.SessionState.Writes;
+package io.balsa.raft.spi;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +13,17 @@ import java.util.TreeMap;
 /// Client sessions with the outcomes of their commands, and the tombstones of evicted sessions
 /// (Raft thesis §6.3). Part of a state machine, so not thread-safe.
 ///
+/// [io.balsa.raft.ExactlyOnce] is built on this, and is all that most applications need. Use the
+/// table itself to keep sessions in your own snapshot format, or under limits of your own, such as
+/// one for each user. For each command:
+///
+/// 1. If it has an [#outcome], call [#use], and return that outcome.
+/// 2. If it has a [#refusal], reject it.
+/// 3. Otherwise apply it, [#remember] its outcome, and evict until the table is within your limits.
+///
 /// Of all copies of a command, at most one is applied, whatever has been evicted: see [Request].
-/// When to evict is the caller's decision, which must be the same on all members.
+/// When to evict is the caller's decision, which must be the same on all members. A *revision* is
+/// any number that grows with each write, such as the index of its entry.
 ///
 /// @param <K> the name of a session
 /// @param <V> an outcome
@@ -61,8 +67,14 @@ public final class SessionTable<K, V> {
 
     /// Why a command is not applied. An earlier copy may have been.
     public enum Refusal {
+        /// The session has not been opened, or may have been evicted.
         SESSION_UNKNOWN,
+
+        /// The outcome of this serial was acknowledged or evicted.
         SERIAL_FORGOTTEN,
+
+        /// A write without a [Request#seenRevision] cannot be told from a retry, because tombstones
+        /// have been evicted.
         SESSION_NEEDS_REVISION
     }
 
@@ -71,10 +83,31 @@ public final class SessionTable<K, V> {
     /// @param tombstones from oldest to newest
     /// @param sessions from least to most recently used
     public record Frozen<K, V>(
-            String owner,
-            Evicted evicted,
-            List<K> tombstones,
-            List<SessionState.Saved<K, V>> sessions) {}
+            String owner, Evicted evicted, List<K> tombstones, List<Saved<K, V>> sessions) {}
+
+    /// What had been evicted of a table at some point.
+    ///
+    /// @param revision no evicted session had a write after this revision
+    /// @param hasLostTombstones the names of some evicted sessions are no longer known
+    public record Evicted(long revision, boolean hasLostTombstones) {
+        static final Evicted NOTHING = new Evicted(0, false);
+    }
+
+    /// What must be retained about a session's writes when it is evicted.
+    ///
+    /// @param lastRevision the revision after the last write
+    /// @param needsTombstone one of them had no `seenRevision`
+    public record Writes(long lastRevision, boolean needsTombstone) {
+        static final Writes NONE = new Writes(0, false);
+    }
+
+    /// A point-in-time copy of a session.
+    public record Saved<K, V>(
+            K name,
+            Evicted beforeOpening,
+            Writes writes,
+            long floor,
+            SortedMap<Long, V> outcomes) {}
 
     /// @param owner names the table among several
     public SessionTable(String owner, Measure<K, V> measure) {
@@ -82,6 +115,7 @@ public final class SessionTable<K, V> {
         this.measure = measure;
     }
 
+    /// Restores a table.
     public SessionTable(Frozen<K, V> frozen, Measure<K, V> measure) {
         this(frozen.owner(), measure);
 
@@ -96,6 +130,7 @@ public final class SessionTable<K, V> {
         }
     }
 
+    /// A copy for a snapshot, which later commands do not change.
     public Frozen<K, V> freeze() {
         var frozen = sessions.values().stream().map(SessionState::freeze).toList();
         return new Frozen<>(owner, evicted, List.copyOf(tombstones), frozen);
@@ -117,43 +152,44 @@ public final class SessionTable<K, V> {
         return outcomeBytes;
     }
 
+    /// The sum of the hashes of all outcomes.
     public long digest() {
         return digest;
     }
 
     /// The stored outcome to a command, or null.
-    public @Nullable V outcome(Request<K> serial) {
-        var session = sessions.get(serial.session());
-        return session == null ? null : session.outcomes.get(serial.serial());
+    public @Nullable V outcome(Request<K> request) {
+        var session = sessions.get(request.session());
+        return session == null ? null : session.outcomes.get(request.serial());
     }
 
     /// Why a command without a stored outcome must not be applied, or null.
-    public @Nullable Refusal refusal(Request<K> serial, boolean isWrite) {
-        var session = sessions.get(serial.session());
-        if (session == null && (!serial.opens() || tombstones.contains(serial.session()))) {
+    public @Nullable Refusal refusal(Request<K> request, boolean isWrite) {
+        var session = sessions.get(request.session());
+        if (session == null && (!request.opens() || tombstones.contains(request.session()))) {
             return Refusal.SESSION_UNKNOWN;
         }
-        if (session != null && serial.serial() < session.floor) {
+        if (session != null && request.serial() < session.floor) {
             return Refusal.SERIAL_FORGOTTEN;
         }
         if (!isWrite) {
             return null;
         }
         var before = session == null ? evicted : session.beforeOpening;
-        if (serial.seenRevision() == 0) {
+        if (request.seenRevision() == 0) {
             return before.hasLostTombstones() ? Refusal.SESSION_NEEDS_REVISION : null;
         }
-        return serial.seenRevision() < before.revision() ? Refusal.SESSION_UNKNOWN : null;
+        return request.seenRevision() < before.revision() ? Refusal.SESSION_UNKNOWN : null;
     }
 
     /// Opens a session or marks it most recently used, and discards the outcomes that its client
     /// has acknowledged.
-    private SessionState<K, V> open(Request<K> serial) {
+    private SessionState<K, V> open(Request<K> request) {
         var session =
                 sessions.computeIfAbsent(
-                        serial.session(), name -> new SessionState<K, V>(name, evicted));
+                        request.session(), name -> new SessionState<K, V>(name, evicted));
         sessions.putLast(session.name, session);
-        forgetBelow(session, Math.min(serial.acknowledgedBelow(), serial.serial()));
+        forgetBelow(session, Math.min(request.acknowledgedBelow(), request.serial()));
         if (!session.outcomes.isEmpty()) {
             withOutcomes.addLast(session);
         }
@@ -161,8 +197,8 @@ public final class SessionTable<K, V> {
     }
 
     /// A retry counts as a use of its session.
-    public void use(Request<K> serial) {
-        open(serial);
+    public void use(Request<K> request) {
+        open(request);
     }
 
     /// Stores the outcome of a command that has been applied.
@@ -170,13 +206,13 @@ public final class SessionTable<K, V> {
     /// @param revision that of the state after the command
     /// @param outcomesMax how many a session keeps
     public void remember(
-            Request<K> serial, boolean isWrite, V outcome, long revision, int outcomesMax) {
-        var session = open(serial);
+            Request<K> request, boolean isWrite, V outcome, long revision, int outcomesMax) {
+        var session = open(request);
         if (isWrite) {
-            var needsTombstone = session.writes.needsTombstone() || serial.seenRevision() == 0;
+            var needsTombstone = session.writes.needsTombstone() || request.seenRevision() == 0;
             session.writes = new Writes(revision, needsTombstone);
         }
-        remember(session, serial.serial(), outcome);
+        remember(session, request.serial(), outcome);
         if (session.outcomes.size() > outcomesMax) {
             forgetBelow(session, session.outcomes.firstKey() + 1);
         }
@@ -208,6 +244,7 @@ public final class SessionTable<K, V> {
         forgetBelow(session, session.outcomes.firstKey() + 1);
     }
 
+    /// Evicts the least recently used session, with its outcomes. There must be one.
     public void evictSession() {
         var session = sessions.pollFirstEntry().getValue();
         forgetBelow(session, Long.MAX_VALUE);
@@ -218,37 +255,14 @@ public final class SessionTable<K, V> {
         }
     }
 
+    /// Discards the oldest tombstone. There must be one.
     public void evictTombstone() {
         tombstones.removeFirst();
         evicted = new Evicted(evicted.revision(), true);
     }
 
-    /// The state of one session. Only its [SessionTable] changes it.
-    public static final class SessionState<K, V> {
-        /// What had been evicted of a table at some point.
-        ///
-        /// @param revision no evicted session had a write after this revision
-        /// @param hasLostTombstones the names of some evicted sessions are no longer known
-        public record Evicted(long revision, boolean hasLostTombstones) {
-            static final Evicted NOTHING = new Evicted(0, false);
-        }
-
-        /// What must be retained about a session's writes when it is evicted.
-        ///
-        /// @param lastRevision the revision after the last write
-        /// @param needsTombstone one of them had no `seenRevision`
-        public record Writes(long lastRevision, boolean needsTombstone) {
-            static final Writes NONE = new Writes(0, false);
-        }
-
-        /// A point-in-time copy of a session.
-        public record Saved<K, V>(
-                K name,
-                Evicted beforeOpening,
-                Writes writes,
-                long floor,
-                SortedMap<Long, V> outcomes) {}
-
+    /// The state of one session.
+    private static final class SessionState<K, V> {
         final K name;
 
         /// An earlier session of the same name may be among these.
