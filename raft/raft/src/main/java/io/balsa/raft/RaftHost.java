@@ -3,6 +3,7 @@ package io.balsa.raft;
 import io.balsa.raft.host.ReplicaIds;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.spi.DiskSpace;
 
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.balsa.raft;
 
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.spi.DiskSpace;
 
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -7,7 +7,6 @@ import io.balsa.base.thread.Callbacks;
 import io.balsa.base.thread.FailFastRuntime;
 import io.balsa.base.thread.Lane;
 import io.balsa.base.thread.LaneRuntime;
-import io.balsa.raft.DiskSpace;
 import io.balsa.raft.HostStatus;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftHost;
@@ -23,6 +22,7 @@ import io.balsa.raft.net.PeerAddress;
 import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.metrics.RaftCounters;
+import io.balsa.raft.spi.DiskSpace;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -3,7 +3,7 @@ package io.balsa.raft.spi;
 import java.util.concurrent.CompletionStage;
 
 /// Files that a state machine keeps on its member's disk, and whose space it frees in the
-/// background: see [io.balsa.raft.DiskSpace#register].
+/// background: see [DiskSpace#register].
 ///
 /// The methods are called on the thread that measures the disk. They must not block, because the
 /// member stops taking entries if the disk is not measured. One that throws ends the registration.

@@ -1,6 +1,5 @@
 package io.balsa.verification.space;
 
-import io.balsa.raft.DiskSpace;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftNode;
 import io.balsa.raft.RaftState;
@@ -11,6 +10,7 @@ import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.net.PeerTransport;
+import io.balsa.raft.spi.DiskSpace;
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.raft.testkit.world.DriftingClock;
 import io.balsa.raft.testkit.world.NetworkConditions;

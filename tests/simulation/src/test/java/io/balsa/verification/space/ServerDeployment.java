@@ -1,7 +1,7 @@
 package io.balsa.verification.space;
 
-import io.balsa.raft.DiskSpace;
 import io.balsa.raft.RaftState;
+import io.balsa.raft.spi.DiskSpace;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;

@@ -5,7 +5,6 @@ import io.balsa.base.thread.Callbacks;
 import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.Applied;
 import io.balsa.raft.Consistency;
-import io.balsa.raft.DiskSpace;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftMember;
 import io.balsa.raft.RaftState;
@@ -27,6 +26,7 @@ import io.balsa.raft.node.loop.RunningMember;
 import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.metrics.EntryStage;
 import io.balsa.raft.node.metrics.RaftCounters;
+import io.balsa.raft.spi.DiskSpace;
 
 import org.jspecify.annotations.Nullable;
 

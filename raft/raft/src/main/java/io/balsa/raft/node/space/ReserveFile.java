@@ -1,7 +1,7 @@
 package io.balsa.raft.node.space;
 
 import io.balsa.base.disk.Disk;
-import io.balsa.raft.DiskSpace;
+import io.balsa.raft.spi.DiskSpace;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -10,9 +10,9 @@ import io.balsa.base.disk.MemoryDisk;
 import io.balsa.base.thread.Callbacks;
 import io.balsa.base.thread.Lane;
 import io.balsa.base.thread.LaneRuntime;
-import io.balsa.raft.DiskSpace;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.Subscription;
+import io.balsa.raft.spi.DiskSpace;
 import io.balsa.raft.spi.DiskUser;
 
 import org.jspecify.annotations.Nullable;

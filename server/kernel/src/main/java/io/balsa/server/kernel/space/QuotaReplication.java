@@ -7,11 +7,11 @@ import io.balsa.kv.store.command.Command.SetQuota;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.raft.Consistency;
-import io.balsa.raft.DiskSpace;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.RuntimeSwitches;
 import io.balsa.raft.model.FollowerProgress.Phase;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.spi.DiskSpace;
 import io.balsa.server.kernel.runtime.Scheduler;
 import io.balsa.server.kernel.store.ReplicatedStore;
 

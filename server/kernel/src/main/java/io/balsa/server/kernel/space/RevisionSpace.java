@@ -1,7 +1,7 @@
 package io.balsa.server.kernel.space;
 
 import io.balsa.kv.store.files.Upkeep;
-import io.balsa.raft.DiskSpace;
+import io.balsa.raft.spi.DiskSpace;
 import io.balsa.raft.spi.DiskUser;
 
 import java.util.ArrayList;

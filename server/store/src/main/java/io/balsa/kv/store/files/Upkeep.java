@@ -6,7 +6,7 @@ import io.balsa.base.disk.Disk;
 import io.balsa.base.metrics.Histogram;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.LostChanges;
-import io.balsa.raft.DiskSpace;
+import io.balsa.raft.spi.DiskSpace;
 import io.balsa.raft.spi.StateFiles;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
-package io.balsa.raft;
+package io.balsa.raft.spi;
 
-import io.balsa.raft.spi.DiskUser;
+import io.balsa.raft.Subscription;
 
 import java.util.concurrent.CompletableFuture;
 
