@@ -14,8 +14,9 @@ public interface ExactlyOnce<R> extends StateMachine<R> {
 
     /// The memory for the sessions and results of one replica: 1 MiB by default, enough for 1,024
     /// sessions. On a [RaftHost], it is at most an equal share of [RaftHostBuilder#memoryBytesMax].
-    /// Beyond it, the least recently used are forgotten, as is a result of more than a sixteenth of
-    /// it. Members may differ: the value of the one that proposes a command counts.
+    /// Beyond it, the least recently used sessions are forgotten, and the older results of those
+    /// that hold more than their share. So is a result of more than a sixteenth of it. Members may
+    /// differ: the value of the one that proposes a command counts.
     default long sessionBytesMax() {
         return 1 << 20;
     }

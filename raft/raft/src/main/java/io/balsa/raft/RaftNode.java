@@ -61,8 +61,8 @@ public interface RaftNode<R> {
     /// result may be.
     <T> CompletableFuture<LocalRead<T>> readLocal(Callable<T> query);
 
-    /// The id for the first command of a new session: see [RequestOptions#exactlyOnce]. It costs
-    /// nothing, but each session takes memory on every member, so use one for each client.
+    /// The id for the first command of a new session: see [RequestOptions#exactlyOnce(RequestId)].
+    /// It costs nothing, but each session takes memory on every member, so use one for each client.
     RequestId newRequestId();
 
     /// The current state of this member, as an immutable value. Very cheap.

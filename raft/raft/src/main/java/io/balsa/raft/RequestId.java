@@ -6,8 +6,9 @@ import java.util.UUID;
 ///
 /// A session belongs to one group. Get a client's first id from [RaftNode#newRequestId], and the
 /// others from [#next]. Several may be in flight. The group remembers up to 1,024 results for each
-/// session, and fails a request with [RaftException.SessionExpired] if it can no longer tell
-/// whether it is a retry.
+/// session, until the client [acknowledges][RequestOptions#exactlyOnce(RequestId, long)] them. It
+/// fails a request with [RaftException.SessionExpired] if it can no longer tell whether it is a
+/// retry.
 ///
 /// @param session random, and the same for all commands of one client
 /// @param serial the number of the command in its session

@@ -221,7 +221,9 @@ public final class SessionTable<K, V> {
     private void remember(SessionState<K, V> session, long serial, V outcome) {
         session.outcomes.put(serial, outcome);
         withOutcomes.addLast(session);
-        outcomeBytes += measure.bytes(outcome);
+        var bytes = measure.bytes(outcome);
+        session.outcomeBytes += bytes;
+        outcomeBytes += bytes;
         digest += measure.hash(session.name, serial, outcome);
     }
 
@@ -230,7 +232,9 @@ public final class SessionTable<K, V> {
         session.floor = Math.max(session.floor, serial);
         while (!session.outcomes.isEmpty() && session.outcomes.firstKey() < session.floor) {
             var forgotten = session.outcomes.pollFirstEntry();
-            outcomeBytes -= measure.bytes(forgotten.getValue());
+            var bytes = measure.bytes(forgotten.getValue());
+            session.outcomeBytes -= bytes;
+            outcomeBytes -= bytes;
             digest -= measure.hash(session.name, forgotten.getKey(), forgotten.getValue());
         }
         if (session.outcomes.isEmpty()) {
@@ -242,6 +246,19 @@ public final class SessionTable<K, V> {
     public void evictOutcome() {
         var session = withOutcomes.getFirst();
         forgetBelow(session, session.outcomes.firstKey() + 1);
+    }
+
+    /// Discards the oldest outcomes of the sessions that hold more than `shareBytes`, until the
+    /// table holds at most `bytesMax`. It begins with the least recently used session, and leaves
+    /// each its newest outcome. Takes time in proportion to the number of sessions.
+    public void evictOutcomesBeyond(long shareBytes, long bytesMax) {
+        for (var session : withOutcomes) { // None becomes empty, so the set does not change.
+            while (outcomeBytes > bytesMax
+                    && session.outcomeBytes > shareBytes
+                    && session.outcomes.size() > 1) {
+                forgetBelow(session, session.outcomes.firstKey() + 1);
+            }
+        }
     }
 
     /// Evicts the least recently used session, with its outcomes. There must be one.
@@ -269,6 +286,7 @@ public final class SessionTable<K, V> {
         final Evicted beforeOpening;
 
         final TreeMap<Long, V> outcomes = new TreeMap<>();
+        long outcomeBytes;
         Writes writes = Writes.NONE;
 
         /// All outcomes below this serial have been discarded.

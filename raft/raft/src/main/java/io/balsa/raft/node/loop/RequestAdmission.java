@@ -11,6 +11,7 @@ import io.balsa.raft.node.apply.PendingRequest;
 import io.balsa.raft.node.apply.PendingRequest.Command;
 import io.balsa.raft.node.limit.QueueBudget;
 import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.machine.SessionHeader;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.monitor.CounterRecorder;
 import io.balsa.raft.node.options.NodeLimits;
@@ -68,9 +69,11 @@ public final class RequestAdmission<R> {
         if (first != null) {
             var id = new RequestId(first.session(), first.serial() + position, first.seenIndex());
             var shareBytes = runningMember.setup().environment().driver().shareBytes();
-            return machine.envelope(given, id, shareBytes).asReadOnlyBuffer();
+            var version = runningMember.gate().charter().version();
+            var session = new SessionHeader(id, options.acknowledgedBelow(), shareBytes, version);
+            return machine.envelope(given, session).asReadOnlyBuffer();
         }
-        var command = machine.envelope(given, null, 0);
+        var command = machine.envelope(given, null);
         if (options.isUncopied()) {
             return command.asReadOnlyBuffer();
         }

@@ -1,7 +1,6 @@
 package io.balsa.raft.node.machine;
 
 import io.balsa.raft.Incremental;
-import io.balsa.raft.RequestId;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
@@ -36,8 +35,8 @@ public interface ForwardingMachine<R> extends Machine<R> {
     }
 
     @Override
-    default ByteBuffer envelope(ByteBuffer command, @Nullable RequestId id, long shareBytes) {
-        return machine().envelope(command, id, shareBytes);
+    default ByteBuffer envelope(ByteBuffer command, @Nullable SessionHeader session) {
+        return machine().envelope(command, session);
     }
 
     @Override

@@ -10,7 +10,6 @@ import io.balsa.raft.Durable;
 import io.balsa.raft.ExactlyOnce;
 import io.balsa.raft.Incremental;
 import io.balsa.raft.OnDisk;
-import io.balsa.raft.RequestId;
 import io.balsa.raft.Snapshotting;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.StateMachine;
@@ -294,8 +293,8 @@ final class GuardedMachine<R> implements Machine<R> {
     }
 
     @Override
-    public ByteBuffer envelope(ByteBuffer command, @Nullable RequestId id, long shareBytes) {
-        if (id != null) {
+    public ByteBuffer envelope(ByteBuffer command, @Nullable SessionHeader session) {
+        if (session != null) {
             throw new IllegalArgumentException(
                     "a request id needs a state machine that implements ExactlyOnce");
         }

@@ -3,7 +3,6 @@ package io.balsa.raft.node.machine;
 import io.balsa.raft.ExactlyOnce;
 import io.balsa.raft.Incremental;
 import io.balsa.raft.RaftException;
-import io.balsa.raft.RequestId;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
@@ -56,9 +55,8 @@ public interface Machine<R> extends StateMachine<R> {
 
     /// What to propose for `command`. Thread-safe.
     ///
-    /// @param shareBytes this replica's share of its host's memory
-    /// @throws IllegalArgumentException if it has an id, but there are no sessions
-    ByteBuffer envelope(ByteBuffer command, @Nullable RequestId id, long shareBytes);
+    /// @throws IllegalArgumentException if it has a session, but the state machine has none
+    ByteBuffer envelope(ByteBuffer command, @Nullable SessionHeader session);
 
     @Nullable StateView view() throws IOException;
 

@@ -6,6 +6,7 @@ import io.balsa.raft.Incremental;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RequestId;
 import io.balsa.raft.StateView;
+import io.balsa.raft.core.Charter;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.SessionTable;
@@ -27,27 +28,45 @@ import java.util.UUID;
 
 /// Applies a command with a [RequestId] at most once, and keeps the sessions in the snapshots.
 ///
-/// Such a command is proposed in an envelope: [#MAGIC], the id, the memory for sessions, and the
-/// command. The proposer sets that memory, so all members evict alike, whatever their hosts have.
-/// Other commands are unchanged, unless they happen to begin with those bytes. A snapshot is the
-/// same bytes, the sessions, and the state machine's own content. So a state machine may become
-/// [ExactlyOnce] later, and keep its log and its snapshots.
+/// Such a command is proposed in an envelope: [#MAGIC], the id, the memory for sessions, what the
+/// client acknowledges, and the command. The proposer sets that memory, so all members evict alike,
+/// whatever their hosts have. Other commands are unchanged, unless they happen to begin with those
+/// bytes. A snapshot is the same bytes, the sessions, and the state machine's own content. So a
+/// state machine may become [ExactlyOnce] later, and keep its log and its snapshots.
 ///
 /// An index is the [SessionTable]'s revision. Half of the memory is for sessions, half for results.
+///
+/// **Eviction.** Most results have been delivered, and a client that still waits for one is the
+/// least recently used, since it sends nothing. So each session keeps its newest results, up to an
+/// equal share of half their memory, and only then does recency decide.
+///
+/// **Versions.** The envelope of version 1 has no acknowledgement, and its command evicts by
+/// recency alone, as on a member of Balsa 0.1.0. A member proposes version 2 once the group's
+/// charter shows that all members know it. Snapshots are the same in both.
 final class SessionMachine<R> implements ForwardingMachine<R> {
     /// Its last byte is the version of the format.
     private static final long MAGIC = 0xB415_A5E5_5104_E001L;
 
+    private static final long MAGIC_2 = MAGIC + 1;
+
+    /// The version of the charter from which envelopes have version 2.
+    private static final int CHARTER_VERSION_2 = 2;
+
+    /// The size of an envelope of version 1. Version 2 has one more number.
     private static final int ENVELOPE_BYTES = 6 * Long.BYTES;
 
-    /// In the envelope of a command without an id.
-    private static final RequestId NO_ID = new RequestId(new UUID(0, 0), 0, 1);
+    /// For a command without an id. Its `seenIndex` is written as 0.
+    private static final SessionHeader NO_SESSION =
+            new SessionHeader(new RequestId(new UUID(0, 0), 0, 1), 0, 0, Charter.FIRST_VERSION);
 
     // All members must evict alike, so these are part of the format.
     private static final int SESSION_BYTES = 512;
     private static final int RESULT_BYTES = 128;
     private static final int RESULTS_PER_SESSION_MAX = 1_024;
     private static final int LARGE_RESULT_DIVISOR = 16;
+
+    /// An eviction visits many sessions, so it frees this fraction of the memory for results.
+    private static final int EVICTION_DIVISOR = 16;
 
     /// What a group gets, however many share its host.
     private static final int SHARE_BYTES_MIN = 16 << 10;
@@ -60,16 +79,11 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
     /// @param bytes null if the result was too large to keep
     private record Result(@Nullable ByteBuffer bytes) {}
 
-    private record Request(UUID session, long serial, long seenRevision)
+    private record Request(UUID session, long serial, long seenRevision, long acknowledgedBelow)
             implements SessionTable.Request<UUID> {
         @Override
         public boolean opens() {
             return true;
-        }
-
-        @Override
-        public long acknowledgedBelow() {
-            return 0;
         }
     }
 
@@ -100,20 +114,29 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
     // ---- Commands ----
 
     @Override
-    public ByteBuffer envelope(ByteBuffer command, @Nullable RequestId id, long shareBytes) {
-        if (id == null && !isEnvelope(command)) {
+    public ByteBuffer envelope(ByteBuffer command, @Nullable SessionHeader session) {
+        if (session == null && !isEnvelope(command)) {
             return command;
         }
-        var own = id == null ? NO_ID : id;
-        return ByteBuffer.allocate(ENVELOPE_BYTES + command.remaining())
-                .putLong(MAGIC)
-                .putLong(own.session().getMostSignificantBits())
-                .putLong(own.session().getLeastSignificantBits())
-                .putLong(own.serial())
-                .putLong(id == null ? 0 : own.seenIndex())
-                .putLong(Math.min(ownBytesMax, Math.max(SHARE_BYTES_MIN, shareBytes)))
-                .put(command.duplicate())
-                .flip();
+        var header = session == null ? NO_SESSION : session;
+        var id = header.id();
+        var isVersion2 = header.formatVersion() >= CHARTER_VERSION_2;
+        var bytes = ENVELOPE_BYTES + (isVersion2 ? Long.BYTES : 0) + command.remaining();
+        var envelope =
+                ByteBuffer.allocate(bytes)
+                        .putLong(isVersion2 ? MAGIC_2 : MAGIC)
+                        .putLong(id.session().getMostSignificantBits())
+                        .putLong(id.session().getLeastSignificantBits())
+                        .putLong(id.serial())
+                        .putLong(session == null ? 0 : id.seenIndex())
+                        .putLong(
+                                Math.min(
+                                        ownBytesMax,
+                                        Math.max(SHARE_BYTES_MIN, header.shareBytes())));
+        if (isVersion2) {
+            envelope.putLong(header.acknowledgedBelow());
+        }
+        return envelope.put(command.duplicate()).flip();
     }
 
     private static boolean isEnvelope(ByteBuffer command) {
@@ -143,13 +166,16 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
         if (!isEnvelope(command)) {
             return machine.apply(id, command);
         }
-        checkVersion(command.getLong());
-        var request =
-                new Request(
-                        new UUID(command.getLong(), command.getLong()),
-                        command.getLong(),
-                        command.getLong());
+        var start = command.getLong();
+        var isVersion2 = start == MAGIC_2;
+        if (!isVersion2) {
+            checkVersion(start);
+        }
+        var session = new UUID(command.getLong(), command.getLong());
+        var serial = command.getLong();
+        var seenIndex = command.getLong();
         var bytesMax = Math.max(0, command.getLong());
+        var request = new Request(session, serial, seenIndex, isVersion2 ? command.getLong() : 0);
         if (request.seenRevision == 0) {
             return machine.apply(id, command.slice());
         }
@@ -171,10 +197,21 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
         while (table.sessionCount() * SESSION_BYTES > bytesMax / 2) {
             table.evictSession();
         }
-        while (table.outcomeBytes() > bytesMax / 2) {
+        evictResults(bytesMax / 2, isVersion2);
+        return result;
+    }
+
+    private void evictResults(long bytesMax, boolean keepsShares) {
+        if (table.outcomeBytes() <= bytesMax) {
+            return;
+        }
+        var target = keepsShares ? bytesMax - bytesMax / EVICTION_DIVISOR : bytesMax;
+        if (keepsShares) {
+            table.evictOutcomesBeyond(bytesMax / 2 / table.sessionCount(), target);
+        }
+        while (table.outcomeBytes() > target) {
             table.evictOutcome();
         }
-        return result;
     }
 
     private Result encode(R result, long bytesMax) {

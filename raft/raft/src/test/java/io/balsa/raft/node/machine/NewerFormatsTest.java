@@ -7,6 +7,7 @@ import io.balsa.raft.Checkpointing;
 import io.balsa.raft.ExactlyOnce;
 import io.balsa.raft.RequestId;
 import io.balsa.raft.StateMachine;
+import io.balsa.raft.core.Charter;
 import io.balsa.raft.model.EntryId;
 
 import org.junit.jupiter.api.Test;
@@ -23,8 +24,11 @@ class NewerFormatsTest {
 
     private final Machine<Integer> machine = Machine.of(new Length());
     private final ByteBuffer newer =
-            machine.envelope(ByteBuffer.allocate(1), new RequestId(new UUID(1, 1), 1, 1), 0)
-                    .put(Long.BYTES - 1, (byte) 2);
+            machine.envelope(
+                            ByteBuffer.allocate(1),
+                            new SessionHeader(
+                                    new RequestId(new UUID(1, 1), 1, 1), 0, 0, Charter.VERSION))
+                    .put(Long.BYTES - 1, (byte) 3);
 
     private static final class Length implements ExactlyOnce<Integer> {
         @Override
@@ -61,19 +65,19 @@ class NewerFormatsTest {
 
     @Test
     void aNewerEnvelopeStopsTheMember() {
-        assertThatThrownBy(() -> machine.apply(ENTRY, newer)).hasMessageContaining("version 2");
+        assertThatThrownBy(() -> machine.apply(ENTRY, newer)).hasMessageContaining("version 3");
     }
 
     @Test
     void aCommandThatLooksLikeOneIsTheApplications() {
-        assertThat(machine.apply(ENTRY, machine.envelope(newer, null, 0)))
+        assertThat(machine.apply(ENTRY, machine.envelope(newer, null)))
                 .isEqualTo(newer.remaining());
     }
 
     @Test
     void newerSessionsInASnapshotAreRefused() {
         assertThatThrownBy(() -> machine.restore(new ByteArrayInputStream(newer.array())))
-                .hasMessageContaining("version 2");
+                .hasMessageContaining("version 3");
     }
 
     @Test

@@ -7,13 +7,13 @@ import io.balsa.base.disk.FileDisk;
 import io.balsa.base.thread.Callbacks;
 import io.balsa.raft.Checkpointing;
 import io.balsa.raft.Incremental;
-import io.balsa.raft.RequestId;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.machine.PrefixedFiles;
+import io.balsa.raft.node.machine.SessionHeader;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.testkit.checker.Violation;
@@ -365,7 +365,7 @@ public final class StateMachineSimulation<M extends StateMachine<?>> {
         }
 
         @Override
-        public ByteBuffer envelope(ByteBuffer command, @Nullable RequestId id, long shareBytes) {
+        public ByteBuffer envelope(ByteBuffer command, @Nullable SessionHeader session) {
             return command;
         }
 
