@@ -1,7 +1,5 @@
 package io.balsa.raft.spi;
 
-import io.balsa.raft.Subscription;
-
 import java.util.concurrent.CompletableFuture;
 
 /// The space on the disk of a member or a host. Thread-safe.
@@ -48,7 +46,9 @@ public interface DiskSpace {
     /// released if a [DiskUser] needs it.
     CompletableFuture<Void> measure();
 
-    /// Accounts for the files that an application keeps on this disk, until the result is closed.
-    /// Blocks on the disk.
-    Subscription register(DiskUser user);
+    /// Accounts for the files that an application keeps on this disk. Blocks on the disk.
+    void register(DiskUser user);
+
+    /// Ends that, as when the state machine of a replica is closed.
+    void unregister(DiskUser user);
 }

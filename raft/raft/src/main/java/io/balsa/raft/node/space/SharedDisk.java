@@ -11,7 +11,6 @@ import io.balsa.base.thread.Callbacks;
 import io.balsa.base.thread.Lane;
 import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.RaftState;
-import io.balsa.raft.Subscription;
 import io.balsa.raft.spi.DiskSpace;
 import io.balsa.raft.spi.DiskUser;
 
@@ -204,11 +203,15 @@ public final class SharedDisk implements DiskSpace, AutoCloseable {
     }
 
     @Override
-    public Subscription register(DiskUser user) {
+    public void register(DiskUser user) {
         users.add(user);
         measureNow();
         wake();
-        return () -> users.remove(user);
+    }
+
+    @Override
+    public void unregister(DiskUser user) {
+        users.remove(user);
     }
 
     // ---- For accounts ----

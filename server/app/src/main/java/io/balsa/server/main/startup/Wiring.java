@@ -177,7 +177,7 @@ public final class Wiring {
         var transport = new ReportTransport(raft.environment().transport());
         var disk = new SharedDisk(replica.upkeep().disk(), replica.upkeep().fileBytes());
         var revisionSpace = new RevisionSpace(replica.upkeep());
-        var _ = disk.register(revisionSpace);
+        disk.register(revisionSpace);
         var setup = raft.withTransport(transport).withDisk(disk);
         var node =
                 unlessStarted.add(Node.startWithoutReceiving(setup)); // Until Kernel.listenToPeers.
