@@ -85,10 +85,12 @@ class ServerPartsTest {
         slices().matching(ROOT + ".(**)").should().beFreeOfCycles().check(Classes.BALSA);
     }
 
-    /// It knows of callers and their memory, but of no service.
+    /// It knows of callers and their memory, but of no service and no key.
     @Test
     void thePortUsesOnlyTheGroundOfTheKernel() {
-        var services = resideInAnyPackage(KERNEL.subList(3, KERNEL.size()).toArray(String[]::new));
+        var services =
+                resideInAnyPackage(KERNEL.subList(3, KERNEL.size()).toArray(String[]::new))
+                        .or(resideInAnyPackage("io.balsa.kv..", "io.balsa.wire.etcd.."));
 
         assertThat(
                         dependenciesFrom(List.of(ROOT + ".port.."))

@@ -2,6 +2,7 @@ package io.balsa.server.api.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.server.api.binding.Json;
 import io.balsa.server.api.metrics.RecentMetrics;
 import io.balsa.server.api.metrics.ServerMetrics;
 import io.balsa.server.kernel.pipeline.Request;
@@ -9,7 +10,6 @@ import io.balsa.server.port.http.BadRequest;
 import io.balsa.server.port.http.HttpHandler;
 import io.balsa.server.port.http.HttpRequest;
 import io.balsa.server.port.http.HttpResponse;
-import io.balsa.server.port.http.Json;
 
 import org.jspecify.annotations.Nullable;
 

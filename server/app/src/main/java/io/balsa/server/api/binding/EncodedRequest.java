@@ -10,8 +10,10 @@ import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 
+import io.balsa.kv.store.model.Problem;
 import io.balsa.server.kernel.pipeline.Pipeline;
 import io.balsa.server.port.grpc.CallErrorInterceptor;
+import io.balsa.wire.etcd.KVGrpc;
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;
@@ -93,7 +95,7 @@ public final class EncodedRequest<Q> implements Pipeline.Message {
                 }
                 return new EncodedRequest<>(this, stream.readAllBytes());
             } catch (IOException broken) {
-                throw CallErrorInterceptor.malformed(method, broken).asRuntimeException();
+                throw malformed(method, broken).asRuntimeException();
             }
         }
     }
@@ -140,7 +142,7 @@ public final class EncodedRequest<Q> implements Pipeline.Message {
             in.checkLastTagWas(0);
             return type.javaType.cast(message);
         } catch (IOException broken) {
-            throw CallErrorInterceptor.malformed(type.method, broken).asException();
+            throw malformed(type.method, broken).asException();
         }
     }
 
@@ -177,5 +179,17 @@ public final class EncodedRequest<Q> implements Pipeline.Message {
             }
         }
         return left;
+    }
+
+    /// Protobuf gives up on a deeply nested transaction before the service can reject it. Only the
+    /// exception message distinguishes this from other failures.
+    private static Status malformed(String method, IOException broken) {
+        var isTransaction = method.equals(KVGrpc.getTxnMethod().getFullMethodName());
+        return isTransaction
+                        && String.valueOf(broken.getMessage())
+                                .contains("too many levels of nesting")
+                ? Status.INVALID_ARGUMENT.withDescription(
+                        "etcdserver: " + Problem.TOO_DEEP.message())
+                : CallErrorInterceptor.malformed(method, broken);
     }
 }

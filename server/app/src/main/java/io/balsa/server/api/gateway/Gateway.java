@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.stream.Collectors.toMap;
 
 import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.api.binding.Json;
 import io.balsa.server.api.etcd.EtcdMaintenance;
 import io.balsa.server.kernel.pipeline.Request;
 import io.balsa.server.kernel.request.CallerContext;
@@ -14,7 +15,6 @@ import io.balsa.server.port.http.BadRequest;
 import io.balsa.server.port.http.HttpMethod;
 import io.balsa.server.port.http.HttpRequest;
 import io.balsa.server.port.http.HttpResponse;
-import io.balsa.server.port.http.Json;
 import io.grpc.BindableService;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerInterceptors;

@@ -1,8 +1,8 @@
 package io.balsa.server.api.gateway;
 
+import io.balsa.server.api.binding.Json;
 import io.balsa.server.kernel.request.RequestFailure;
 import io.balsa.server.port.http.HttpResponse;
-import io.balsa.server.port.http.Json;
 import io.balsa.wire.v1.Reason;
 import io.grpc.Status;
 

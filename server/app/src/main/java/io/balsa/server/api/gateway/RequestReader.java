@@ -11,8 +11,8 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 
+import io.balsa.server.api.binding.Json;
 import io.balsa.server.port.http.BadRequest;
-import io.balsa.server.port.http.Json;
 
 import org.jspecify.annotations.Nullable;
 

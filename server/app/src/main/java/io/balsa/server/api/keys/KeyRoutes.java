@@ -12,6 +12,7 @@ import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.Consistency;
 import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.api.binding.Json;
 import io.balsa.server.kernel.lease.LeaseRequests;
 import io.balsa.server.kernel.pipeline.Request;
 import io.balsa.server.kernel.pipeline.StoreRequests;
@@ -22,7 +23,6 @@ import io.balsa.server.kernel.store.ReplicatedStore;
 import io.balsa.server.port.http.BadRequest;
 import io.balsa.server.port.http.HttpRequest;
 import io.balsa.server.port.http.HttpResponse;
-import io.balsa.server.port.http.Json;
 
 import tools.jackson.databind.JsonNode;
 

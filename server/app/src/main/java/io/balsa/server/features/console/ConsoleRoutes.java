@@ -5,13 +5,13 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.api.binding.Json;
 import io.balsa.server.kernel.codec.Sha256;
 import io.balsa.server.kernel.pipeline.Request;
 import io.balsa.server.port.http.BadRequest;
 import io.balsa.server.port.http.HttpMethod;
 import io.balsa.server.port.http.HttpRequest;
 import io.balsa.server.port.http.HttpResponse;
-import io.balsa.server.port.http.Json;
 
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.node.JsonNodeFactory;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.net.protocol.SocketFamily;
+import io.balsa.server.api.binding.Json;
 import io.balsa.server.api.metrics.ServerMetrics;
 import io.balsa.server.kernel.member.Kernel;
 import io.balsa.server.kernel.runtime.memory.Ledger;
@@ -20,7 +21,6 @@ import io.balsa.server.port.grpc.CallCounts;
 import io.balsa.server.port.http.HttpHandler;
 import io.balsa.server.port.http.HttpRequest;
 import io.balsa.server.port.http.HttpResponse;
-import io.balsa.server.port.http.Json;
 import io.balsa.server.port.limit.ClientPortLimits;
 import io.balsa.tls.Credentials;
 import io.balsa.tls.netty.NettyTls;

@@ -55,7 +55,7 @@ import io.balsa.server.kernel.request.admission.AdmissionController;
 import io.balsa.server.kernel.runtime.Scheduler;
 import io.balsa.server.kernel.runtime.ServiceRuntime;
 import io.balsa.server.kernel.snapshot.SnapshotRequests;
-import io.balsa.server.kernel.snapshot.SnapshotRequests.BackupFactory;
+import io.balsa.server.kernel.snapshot.SnapshotRequests.SnapshotFactory;
 import io.balsa.server.kernel.space.AutomaticCompaction;
 import io.balsa.server.kernel.space.CompactionLog;
 import io.balsa.server.kernel.space.EarlySnapshots;
@@ -233,7 +233,8 @@ public final class Wiring {
         var leases = LeaseRequests.start(requests, leaseClock, electionNanos, runtime);
         var locks = Locks.start(requests, watches, leases, scheduler);
         var snapshots =
-                new SnapshotRequests(new BackupFactory(store, environment.cluster(), replica::pin));
+                new SnapshotRequests(
+                        new SnapshotFactory(store, environment.cluster(), replica::pin));
 
         // Time.
         var peers = new PeerReports(runtime, node::state);

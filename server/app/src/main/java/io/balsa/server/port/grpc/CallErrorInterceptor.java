@@ -3,8 +3,6 @@ package io.balsa.server.port.grpc;
 import com.google.protobuf.InvalidProtocolBufferException;
 
 import io.balsa.base.text.RateLimitedLog;
-import io.balsa.kv.store.model.Problem;
-import io.balsa.wire.etcd.KVGrpc;
 import io.grpc.BindableService;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -59,17 +57,8 @@ public final class CallErrorInterceptor implements ServerInterceptor {
 
     /// The error for a message that cannot be decoded.
     public static Status malformed(String method, IOException broken) {
-        return Status.INVALID_ARGUMENT.withDescription(description(method, broken));
-    }
-
-    /// Protobuf gives up on a deeply nested transaction before the service can reject it. Only the
-    /// exception message distinguishes this from other failures.
-    private static String description(String method, IOException broken) {
-        var reason = String.valueOf(broken.getMessage());
-        var isTransaction = method.equals(KVGrpc.getTxnMethod().getFullMethodName());
-        return isTransaction && reason.contains("too many levels of nesting")
-                ? "etcdserver: " + Problem.TOO_DEEP.message()
-                : "malformed request for %s: %s".formatted(method, reason);
+        return Status.INVALID_ARGUMENT.withDescription(
+                "malformed request for %s: %s".formatted(method, broken.getMessage()));
     }
 
     private static final class Guarding<Q> extends SimpleForwardingServerCallListener<Q> {

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import org.jspecify.annotations.Nullable;
 
+import tools.jackson.databind.json.JsonMapper;
+
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -49,7 +51,7 @@ public record HttpResponse(
 
     /// `{"error":"…"}`, which the port itself also uses.
     public static HttpResponse error(int status, String message) {
-        return Json.response(status, body -> body.put("error", message));
+        return json(status, JsonMapper.shared().writeValueAsBytes(Map.of("error", message)));
     }
 
     /// A copy with one more header.

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.server.port.http.Json;
+import io.balsa.server.api.binding.Json;
 import io.balsa.wire.etcd.RangeRequest;
 
 import org.junit.jupiter.api.Test;

@@ -69,7 +69,7 @@ public final class GracefulShutdown {
         this.scheduler = scheduler;
     }
 
-    /// @param choice returns the next leader, or null to let the longest log decide
+    /// Lets `choice` name the next leader. If it returns null, the longest log decides.
     public void chooseSuccessorWith(Supplier<@Nullable MemberId> choice) {
         successors = choice;
     }
@@ -80,6 +80,8 @@ public final class GracefulShutdown {
         lastSteps.add(step);
     }
 
+    /// Begins the shutdown.
+    ///
     /// @param transfersLeadership false when the whole cluster shuts down
     public void start(boolean transfersLeadership, ShutdownSteps shell) {
         shell.await(

@@ -41,7 +41,7 @@ public final class SnapshotRequests {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotRequests.class);
     private static final int REPORTED_MAX = 10;
 
-    private final BackupFactory factory;
+    private final SnapshotFactory factory;
     private final AtomicBoolean isDownloading = new AtomicBoolean();
     private final AtomicReference<CompletableFuture<?>> lastChecksum =
             new AtomicReference<>(completedFuture(null));
@@ -49,7 +49,7 @@ public final class SnapshotRequests {
     /// The checksums that were last requested by revision. Only one request at a time uses it.
     private final NavigableMap<Long, Checksum> reported = new TreeMap<>();
 
-    public SnapshotRequests(BackupFactory factory) {
+    public SnapshotRequests(SnapshotFactory factory) {
         this.factory = factory;
     }
 
@@ -198,7 +198,7 @@ public final class SnapshotRequests {
     ///
     /// @param cluster the cluster id, which is recorded in backups
     /// @param pins see [KvStore#pin]
-    public record BackupFactory(ReplicatedStore store, long cluster, Supplier<Pin> pins) {
+    public record SnapshotFactory(ReplicatedStore store, long cluster, Supplier<Pin> pins) {
         /// Prepares a backup of a view that is younger than a held pin. It blocks on disk I/O.
         SnapshotWriter writer(StoreContent content, Progress progress) throws IOException {
             var state = store.state();

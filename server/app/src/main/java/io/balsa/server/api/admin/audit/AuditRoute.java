@@ -5,10 +5,10 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 
 import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.api.binding.Json;
 import io.balsa.server.kernel.pipeline.Request;
 import io.balsa.server.port.http.HttpRequest;
 import io.balsa.server.port.http.HttpResponse;
-import io.balsa.server.port.http.Json;
 
 import org.slf4j.LoggerFactory;
 

@@ -19,6 +19,8 @@ import io.balsa.raft.RaftState;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.api.binding.Json;
+import io.balsa.server.api.binding.Json.JsonFields;
 import io.balsa.server.api.binding.MemberIds;
 import io.balsa.server.api.binding.OwnAddresses;
 import io.balsa.server.api.binding.RoleNames;
@@ -35,8 +37,6 @@ import io.balsa.server.port.http.BadRequest;
 import io.balsa.server.port.http.HttpHandler;
 import io.balsa.server.port.http.HttpRequest;
 import io.balsa.server.port.http.HttpResponse;
-import io.balsa.server.port.http.Json;
-import io.balsa.server.port.http.Json.JsonFields;
 
 import org.jspecify.annotations.Nullable;
 

@@ -9,11 +9,11 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.model.Role;
+import io.balsa.server.api.binding.Json;
 import io.balsa.server.api.binding.RoleNames;
 import io.balsa.server.port.http.HttpHandler;
 import io.balsa.server.port.http.HttpRequest;
 import io.balsa.server.port.http.HttpResponse;
-import io.balsa.server.port.http.Json;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,10 @@
-package io.balsa.server.port.http;
+package io.balsa.server.api.binding;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.kv.store.model.Bytes;
+import io.balsa.server.port.http.BadRequest;
+import io.balsa.server.port.http.HttpResponse;
 import io.netty.buffer.ByteBufInputStream;
 import io.netty.buffer.Unpooled;
 
