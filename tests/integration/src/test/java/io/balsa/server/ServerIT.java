@@ -93,6 +93,27 @@ class ServerIT {
         TestCluster.awaitLeader(members.start(TestCluster.settings(directory)));
     }
 
+    /// The features start after the Raft node, which must then be stopped again.
+    @Test
+    void aFeatureThatCannotStartLeavesTheDataAsItWas() throws Exception {
+        var settings = TestCluster.settings(members.directory());
+        var first = members.start(settings);
+        first.ready().join();
+        var entries = first.state().lastEntry().index();
+        first.close();
+        var unusable = new HashMap<>(settings);
+        unusable.put("backup.url", members.directory().toString());
+        unusable.put("backup.key_file", members.directory().resolve("missing").toString());
+
+        assertThatThrownBy(() -> members.start(unusable))
+                .isInstanceOf(StartException.class)
+                .hasMessageStartingWith("cannot use backup.url: ");
+
+        var restarted = members.start(settings);
+        restarted.ready().join();
+        assertThat(restarted.state().lastEntry().index()).isGreaterThan(entries);
+    }
+
     /// The exit code after a signal depends on it.
     @Test
     void reportsAFailedStartBeforeItClosesItsParts() throws Exception {
