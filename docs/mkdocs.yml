@@ -102,6 +102,7 @@ nav:
       - docs/embed/guide.md
       - docs/embed/many-groups.md
       - docs/embed/disk-space.md
+      - docs/embed/upgrades.md
       - docs/embed/member.md
       - docs/embed/openraft-names.md
   - Design:

@@ -37,7 +37,7 @@ features        | | scripts/without-features.sh
 chaos           | root ip nft mkfs go | with_porcupine tests tests/scenarios ChaosIT -Dchaos.members=5 -Dchaos.seed=$seed -Dchaos.storage=$(pick same mixed) -Dchaos.seconds=$((90 * scale))
 upgrade         | root ip nft mkfs go | with_porcupine tests/releases/upgrade.sh -Dchaos.seed=$seed -Dupgrade.seconds=$((5 * scale))
 applications    | root ip nft mkfs | tests tests/scenarios HostileApplicationsIT -Dapplications.seed=$seed -Dapplications.seconds=$((60 * scale))
-scenarios       | root mkfs | tagged "**/scenarios/**/*,!**/overload/*,!ChaosIT,!UpgradeIT,!HostileApplicationsIT" -pl tests/scenarios -am -Dscenario.transport=$(pick grpc http tcp)
+scenarios       | root mkfs | tagged "**/scenarios/**/*,!**/overload/*,!ChaosIT,!*UpgradeIT,!HostileApplicationsIT" -pl tests/scenarios -am -Dscenario.transport=$(pick grpc http tcp)
 overload        | | tagged "**/scenarios/overload/*IT,!EveryLimitIT" -pl tests/scenarios -am
 slow-tests      | chromium | tagged "*Test,*IT,!*Bugs*Test,!RacesTest,!ShedLockKitIT,!**/scenarios/**/*" -T1 -Dfaults.seed=$seed
 documents       | etcd etcdctl jq | tests tests/scenarios DocumentedCommandsIT -Ddocs.pages=.

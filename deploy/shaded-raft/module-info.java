@@ -48,6 +48,8 @@ module io.balsa.raft {
     exports io.balsa.raft.node.member to
             io.balsa.raft.micrometer,
             io.balsa.raft.testkit;
+    exports io.balsa.raft.node.recovery to
+            io.balsa.raft.micrometer;
     exports io.balsa.raft.node.metrics to
             io.balsa.raft.micrometer,
             io.balsa.raft.testkit;

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the last release and the current commit, and runs UpgradeIT with the two.
+# Builds the last release and the current commit, and runs UpgradeIT and LibraryUpgradeIT with the two.
 #
 #   tests/releases/upgrade.sh [MAVEN_OPTION ...]
 #
@@ -53,5 +53,5 @@ release=$(git rev-parse "${tag:-3e5a2e0a7}^{commit}")
 echo "From ${tag:-0.1.0}, commit $release"
 old=$(build "$release" unchanged)
 new=$(build "$(git rev-parse HEAD)" add_next_version)
-exec mvn -B -ntp test -DskipChecks -pl tests/scenarios -am -DexcludedGroups=none -Dtest=UpgradeIT \
+exec mvn -B -ntp test -DskipChecks -pl tests/scenarios -am -DexcludedGroups=none -Dtest='*UpgradeIT' \
   -Dsurefire.failIfNoSpecifiedTests=false -Dupgrade.from="$old" -Dupgrade.to="$new" "$@"

@@ -56,6 +56,8 @@ module io.balsa.raft {
             io.balsa.raft.testkit;
     exports io.balsa.raft.node.machine to
             io.balsa.raft.testkit;
+    exports io.balsa.raft.node.recovery to
+            io.balsa.raft.micrometer;
     exports io.balsa.raft.node.metrics to
             io.balsa.raft.micrometer,
             io.balsa.raft.testkit;

@@ -136,8 +136,8 @@ public abstract sealed class HostBuilder<B extends HostBuilder<B>>
     }
 
     /// The directory for the log, the snapshots and the checkpoints. Created if necessary; rejected
-    /// if it belongs to another member or host. Corrupt files are quarantined if there are other
-    /// members to restore the data from.
+    /// if it belongs to another member or host. Damaged files are repaired with the help of the
+    /// other members.
     public B dataDirectory(Path dataDirectory) {
         this.dataDirectory = dataDirectory;
         return self();

@@ -58,6 +58,10 @@ public interface RaftHost<R> extends AutoCloseable {
     CompletableFuture<RaftNode<R>> create(GroupId group, Set<MemberId> hosts, Path snapshot);
 
     /// Starts a replica that was stopped or has failed. Returns its node if it is running.
+    ///
+    /// A damaged replica starts by itself once other members have shown that they have its data.
+    /// This call ends that wait: the replica gives up its log, and does not vote until a leader has
+    /// caught it up.
     CompletableFuture<RaftNode<R>> start(GroupId group);
 
     /// Stops a replica until [#start] or the next start of the host. A leader first transfers

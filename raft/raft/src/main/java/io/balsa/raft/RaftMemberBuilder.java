@@ -6,11 +6,8 @@ import io.balsa.base.thread.ThreadRuntime;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.host.MemberAddresses;
 import io.balsa.raft.log.MemoryLog;
-import io.balsa.raft.log.directory.DataDirectory;
-import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.segment.SegmentedLog;
-import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
@@ -19,13 +16,12 @@ import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
+import io.balsa.raft.node.recovery.MemberRecovery;
 import io.balsa.raft.node.snapshot.SnapshotArchive;
 import io.balsa.raft.node.space.SharedDisk;
 import io.balsa.raft.spi.LogStore;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,8 +35,6 @@ import java.util.concurrent.ScheduledExecutorService;
 ///
 /// @param <R> the result type of a command
 public final class RaftMemberBuilder<R> extends HostBuilder<RaftMemberBuilder<R>> {
-    private static final Logger LOG = LoggerFactory.getLogger(RaftMember.class);
-
     private final StateMachine<R> machine;
     private MemberAddresses initialMembers = MemberAddresses.NONE;
     private MemberAddresses contacts = MemberAddresses.NONE;
@@ -107,7 +101,7 @@ public final class RaftMemberBuilder<R> extends HostBuilder<RaftMemberBuilder<R>
     }
 
     /// Opens all resources and starts the member. It is listening when this returns, but may not
-    /// know a leader yet.
+    /// know a leader yet. If its data is damaged, requests wait until that is repaired.
     ///
     /// @throws IOException if the data directory or the port cannot be used; the message says why.
     ///   Nothing stays open, and an empty directory stays unclaimed
@@ -119,17 +113,13 @@ public final class RaftMemberBuilder<R> extends HostBuilder<RaftMemberBuilder<R>
     private RaftMember<R> start(OpenResources resources) throws IOException {
         // These belong to the member once it runs.
         try (var untilStarted = new OpenResources()) {
-            var node = start(requireId(), resources, untilStarted);
+            var member = start(requireId(), resources, untilStarted);
             untilStarted.releaseAll();
-            node.resources().add(resources);
-            if (node.termination().isDone()) {
-                resources.close();
-            }
-            return node;
+            return member;
         }
     }
 
-    private Node<R> start(MemberId self, OpenResources resources, OpenResources untilStarted)
+    private RaftMember<R> start(MemberId self, OpenResources resources, OpenResources untilStarted)
             throws IOException {
         var settings = groupSettings();
         var directory =
@@ -139,62 +129,74 @@ public final class RaftMemberBuilder<R> extends HostBuilder<RaftMemberBuilder<R>
         if (directory != null) {
             untilStarted.add(directory.claim());
         }
-        var stores = openStores(self, isInMemory ? null : directory, untilStarted);
+        if (log != null) {
+            untilStarted.add(log);
+        }
         var adapted =
                 Machine.of(machine, directory == null ? null : directory.subdirectory("machine"));
-        var first = initialMembers.addresses().isEmpty() ? null : initialMembers.voters();
-        if (initialSnapshot != null
-                && stores.snapshots.latest() == null
-                && stores.log.recovery().log().lastIndex() == 0) {
-            SnapshotArchive.read(
-                    initialSnapshot,
-                    require(first, "initialMembers for its initialSnapshot"),
-                    stores.snapshots,
-                    adapted.files());
-        }
         var threads =
                 executor == null
                         ? new ThreadRuntime("member-" + self)
                         : new ExecutorRuntime(executor);
-        var network = openNetwork(contacts.or(initialMembers), threads, resources);
-        var environment =
-                new RaftSetup.Environment(
+        var known = contacts.or(initialMembers);
+        var network = openNetwork(known, threads, resources);
+        var files = isInMemory ? null : directory;
+        var space =
+                files == null
+                        ? SharedDisk.unlimited()
+                        : new SharedDisk(files.lazyDisk("space"), SegmentedLog.SEGMENT_BYTES);
+        var first = initialMembers.addresses().isEmpty() ? null : initialMembers.voters();
+        var archive = initialSnapshot;
+
+        MemberRecovery.Starter<R> starter =
+                (store, snapshots, transport) -> {
+                    if (archive != null
+                            && snapshots.latest() == null
+                            && store.recovery().log().lastIndex() == 0) {
+                        SnapshotArchive.read(
+                                archive,
+                                require(first, "initialMembers for its initialSnapshot"),
+                                snapshots,
+                                adapted.files());
+                    }
+                    var environment =
+                            new RaftSetup.Environment(
+                                    network.runtime(),
+                                    store,
+                                    snapshots,
+                                    transport,
+                                    new SplittableRandom(),
+                                    Observer.NONE);
+                    var setup = settings.setup(self, GroupId.FIRST, first, environment, adapted);
+                    return Node.start(customize(setup.withDisk(space), directory));
+                };
+
+        if (files == null || log != null) {
+            var snapshots =
+                    untilStarted.add(
+                            files == null
+                                    ? DiskSnapshots.inMemory()
+                                    : DiskSnapshots.open(files.disk("snapshots")));
+            var node =
+                    starter.start(
+                            log == null ? new MemoryLog() : log, snapshots, network.transport());
+            node.closeAfterwards(resources);
+            return node;
+        }
+        return MemberRecovery.start(
+                new MemberRecovery.Setup<>(
+                        self,
+                        known.addresses().keySet(),
+                        settings.timing(),
+                        settings.nodeLimits(),
+                        new SegmentFiles(files.disk("log"), SegmentedLog.SEGMENT_BYTES),
+                        files.disk("snapshots"),
+                        files.disk("recovery"),
+                        adapted.files() == null,
+                        space,
                         network.runtime(),
-                        stores.log,
-                        stores.snapshots,
                         network.transport(),
-                        new SplittableRandom(),
-                        Observer.NONE);
-        var setup = settings.setup(self, GroupId.FIRST, first, environment, adapted);
-        if (directory != null && !isInMemory) {
-            setup =
-                    setup.withDisk(
-                            new SharedDisk(
-                                    directory.lazyDisk("space"), SegmentedLog.SEGMENT_BYTES));
-        }
-        return Node.start(customize(setup, directory));
+                        resources,
+                        starter));
     }
-
-    private Stores openStores(
-            MemberId self, @Nullable DataDirectory directory, OpenResources opened)
-            throws IOException {
-        if (directory == null) {
-            return new Stores(
-                    opened.add(log == null ? new MemoryLog() : log), DiskSnapshots.inMemory());
-        }
-        if (log != null) {
-            return new Stores(
-                    opened.add(log), opened.add(DiskSnapshots.open(directory.disk("snapshots"))));
-        }
-        var stores =
-                opened.add(
-                        MemberStores.openOrRepair(
-                                new SegmentFiles(directory.disk("log"), SegmentedLog.SEGMENT_BYTES),
-                                directory.disk("snapshots"),
-                                self));
-        stores.repairs().forEach(repair -> LOG.warn("in {}: {}", directory.path(), repair));
-        return new Stores(stores.log(), stores.snapshots());
-    }
-
-    private record Stores(LogStore log, SnapshotStore snapshots) {}
 }

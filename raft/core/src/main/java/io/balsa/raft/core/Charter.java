@@ -14,6 +14,9 @@ public record Charter(long identity, int version) {
 
     public static final long NO_IDENTITY = 0;
 
+    /// The entry of a group's first leader, which follows the initial membership.
+    public static final long FIRST_LEADERS_INDEX = 2;
+
     /// That of a group which has not committed one.
     public static final Charter NONE = new Charter(NO_IDENTITY, FIRST_VERSION);
 

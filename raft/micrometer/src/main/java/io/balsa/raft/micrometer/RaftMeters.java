@@ -10,6 +10,7 @@ import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.metrics.EntryStage;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.metrics.RaftGauge;
+import io.balsa.raft.node.recovery.RepairingMember;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
@@ -41,13 +42,13 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
 
     private static final int BUCKET_BITS_MAX = 34;
 
-    private final Node<?> node;
+    private final RaftNode<?> node;
     private final Tags tags;
     private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
     /// @param tags tags for every meter, for example the name of the group
     public RaftMeters(RaftNode<?> node, Tags tags) {
-        this.node = (Node<?>) node;
+        this.node = node;
         this.tags = tags.and("member", node.state().member().toString());
     }
 
@@ -62,10 +63,21 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
                     .tags(tags)
                     .register(registry);
         }
-        bindCounters(registry);
-        bindTimes(registry);
         subscriptions.add(removal(registry, before, tags));
+        if (node instanceof RepairingMember<?> repairing) {
+            subscriptions.add(
+                    repairing.whenStarted(started -> bindMeasurements(registry, started)));
+        } else {
+            bindMeasurements(registry, (Node<?>) node);
+        }
         bindFollowers(registry);
+    }
+
+    private void bindMeasurements(MeterRegistry registry, Node<?> started) {
+        var before = Set.copyOf(registry.getMeters());
+        bindCounters(registry, started);
+        bindTimes(registry, started);
+        subscriptions.add(removal(registry, before, tags));
     }
 
     /// Removes the meters with these tags that are new by now. A registry would keep them in the
@@ -83,7 +95,7 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
 
     // ---- Counters ----
 
-    private void bindCounters(MeterRegistry registry) {
+    private void bindCounters(MeterRegistry registry, Node<?> node) {
         for (var counter : RaftCounter.values()) {
             FunctionCounter.builder(
                             name("raft.", counter), node, member -> member.counters().of(counter))
@@ -109,7 +121,7 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
 
     // ---- Latencies ----
 
-    private void bindTimes(MeterRegistry registry) {
+    private void bindTimes(MeterRegistry registry, Node<?> node) {
         for (var stage : EntryStage.values()) {
             bindTime(
                     registry,

@@ -13,10 +13,9 @@ import io.balsa.raft.RaftState;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.Subscription;
 import io.balsa.raft.core.Charter;
-import io.balsa.raft.core.Message;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.shared.SharedLog;
-import io.balsa.raft.log.snapshot.CorruptSnapshotException;
+import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.GroupId;
@@ -37,6 +36,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,9 +59,8 @@ import java.util.stream.Stream;
 /// up. The application's [StateMachines] are called on other threads, and a replica neither starts
 /// nor is deleted while its last state machine is still in use.
 ///
-/// **Corruption.** A repair discards the replica's log, which may be the only one, and the corrupt
-/// snapshot may have the only copy of the membership. So a corrupt replica stays stopped and
-/// unchanged until a leader or a candidate calls it.
+/// **Corruption.** A damaged replica counts as stopped until [ReplicaRepairs] has repaired it. The
+/// only voter of a group stays stopped, and unchanged, if it may have lost anything.
 ///
 /// **Crashes.** A deletion begins with its tombstone, and is repeated after a crash until the
 /// tombstone says that it has finished. Only then can the next replica of the group start.
@@ -82,12 +81,13 @@ final class Replicas<R> {
     private final SharedLog log;
     private final Tombstones tombstones;
     private final ControlLane control;
+    private final ReplicaRepairs repairs;
     private final SplittableRandom random;
     private final Map<GroupId, Running<R>> running = new ConcurrentHashMap<>();
     private final Set<GroupId> stopped = ConcurrentHashMap.newKeySet();
 
-    /// The stopped replicas that are repaired on demand.
-    private final Set<GroupId> corrupt = ConcurrentHashMap.newKeySet();
+    /// The sole voters that the operator has started although they may have lost a record.
+    private final Set<GroupId> overruled = new HashSet<>();
 
     /// The groups whose replica is about to be created on demand.
     private final Set<GroupId> demanded = ConcurrentHashMap.newKeySet();
@@ -105,7 +105,8 @@ final class Replicas<R> {
     /// By a key of their own. Guarded by this object's lock.
     private final Map<Object, Consumer<RaftState>> listeners = new LinkedHashMap<>();
 
-    private record Running<R>(Replica<R> replica, StateMachine<R> machine) {}
+    private record Running<R>(
+            Replica<R> replica, StateMachine<R> machine, SnapshotStore snapshots) {}
 
     /// @param own as the application has made it
     private record Opened<R>(StateMachine<R> own, Machine<R> machine, EntryId applied) {}
@@ -120,6 +121,7 @@ final class Replicas<R> {
         random = setup.environment().random().split();
         tombstones = new Tombstones(setup.id(), setup.environment().disk().directory("deleted"));
         control = new ControlLane(shared.runtime());
+        repairs = new ReplicaRepairs(setup, shared, log, control, this::onRepairEnded);
     }
 
     /// Starts the replicas on disk. Call it before anything else.
@@ -189,11 +191,20 @@ final class Replicas<R> {
     /// so a replica also gets what is from another group, and ignores it.
     void receive(PeerMessage.Routed routed) {
         var group = routed.group();
-        var replica = running(group);
-        if (replica != null
-                && (replica.member().equals(routed.to())
-                        || replica.node().isForeign(routed.message()))) {
-            replica.receive(routed);
+        var found = running.get(group);
+        var isRepair = routed.message().body() instanceof PeerMessage.Repair;
+        if (found != null
+                && (found.replica.member().equals(routed.to())
+                        || PeerMessage.Label.of(routed.message())
+                                .isForeignTo(found.replica.node().identity()))) {
+            if (isRepair) {
+                repairs.serve(routed, found.replica.node(), found.snapshots);
+            } else {
+                found.replica.receive(routed);
+            }
+        } else if ((isRepair || createsReplica(routed.message()))
+                && repairs.isDamaged(group, routed.to())) {
+            repairs.receive(routed);
         } else if (isDemand(routed)
                 && demanded.size() < setup.options().groupsMax()
                 && demanded.add(group)) {
@@ -204,20 +215,21 @@ final class Replicas<R> {
         }
     }
 
+    /// Call it once in each heartbeat interval.
+    void onHeartbeat() {
+        repairs.onHeartbeat();
+    }
+
     /// A leader calls a member that was added; a candidate calls the voters of a new group.
     static boolean createsReplica(PeerMessage sent) {
-        return sent.body() instanceof PeerMessage.Protocol protocol
-                && (protocol.message() instanceof Message.AppendEntries
-                        || protocol.message() instanceof Message.Heartbeat
-                        || protocol.message() instanceof Message.RequestPreVote);
+        return sent.body() instanceof PeerMessage.Protocol protocol && protocol.isCall();
     }
 
     private boolean isDemand(PeerMessage.Routed routed) {
         var group = routed.group();
         var order = routed.to().compareTo(tombstones.memberOf(group));
         return createsReplica(routed.message())
-                && (order > 0
-                        || (order == 0 && (!stopped.contains(group) || corrupt.contains(group))))
+                && (order > 0 || (order == 0 && !stopped.contains(group)))
                 && (exists(group) || hasRoom());
     }
 
@@ -225,8 +237,19 @@ final class Replicas<R> {
         return running.size() + stopped.size() < setup.options().groupsMax();
     }
 
-    /// The running replica of a new or existing group.
+    /// The running replica of a new or existing group, after its repair if it is damaged. The wait
+    /// for that does not hold up the group's other operations.
     CompletableFuture<Replica<R>> create(GroupId group, @Nullable Seed seed) {
+        return createNow(group, seed)
+                .exceptionallyCompose(failure ->
+                        Callbacks.unwrapped(failure) instanceof ReplicaRepairs.AwaitsRepair
+                                ? control.submit(group, () -> completedFuture(repairs.await(group)))
+                                        .thenCompose(repaired -> repaired)
+                                        .thenCompose(repaired -> createNow(group, seed))
+                                : CompletableFuture.failedFuture(failure));
+    }
+
+    private CompletableFuture<Replica<R>> createNow(GroupId group, @Nullable Seed seed) {
         return control.submit(
                 group,
                 () -> {
@@ -253,6 +276,10 @@ final class Replicas<R> {
                         throw new IllegalArgumentException(
                                 "host %s has no replica of group %d: create it first"
                                         .formatted(setup.id(), group.value()));
+                    }
+                    if (failures.get(group) instanceof IOException) {
+                        overruled.add(group);
+                        repairs.quarantine(group);
                     }
                     return ensureRunning(group, null).thenApply(Replica::node);
                 });
@@ -288,7 +315,9 @@ final class Replicas<R> {
         var unused =
                 control.submit(group, operation)
                         .whenComplete((ignored, failure) -> {
-                            if (failure != null && !(failure instanceof RaftException.Stopped)) {
+                            if (failure != null
+                                    && !(failure instanceof RaftException.Stopped)
+                                    && !(failure instanceof ReplicaRepairs.AwaitsRepair)) {
                                 LOG.error(
                                         "group {}: cannot {}: {}. A restart tries again",
                                         group.value(),
@@ -321,10 +350,7 @@ final class Replicas<R> {
                 .whenComplete((unused, ignored) -> demanded.remove(group));
     }
 
-    private CompletableFuture<Void> startAndDeliver(PeerMessage.Routed routed) throws IOException {
-        if (corrupt.contains(routed.group())) {
-            repair(routed.group());
-        }
+    private CompletableFuture<Void> startAndDeliver(PeerMessage.Routed routed) {
         return ensureRunning(routed.group(), null).thenAccept(replica -> replica.receive(routed));
     }
 
@@ -333,6 +359,9 @@ final class Replicas<R> {
         if (replica != null && replica.node().termination().isDone()) {
             onStopped(replica);
             replica = null;
+        }
+        if (repairs.isDamaged(group, tombstones.memberOf(group))) {
+            return CompletableFuture.failedFuture(new ReplicaRepairs.AwaitsRepair(group));
         }
         if (!exists(group) && !hasRoom()) {
             throw new IllegalStateException(
@@ -391,8 +420,15 @@ final class Replicas<R> {
     private Replica<R> start(GroupId group, Opened<R> opened) throws IOException {
         opening.remove(group);
         var replica = new Replica<R>(group, tombstones.memberOf(group), shared, this::onRemoved);
+        var isOverruled = overruled.remove(group);
+        MemberStores stores;
         try (var parts = new OpenResources()) {
-            var stores = parts.add(openStores(group));
+            stores =
+                    parts.add(
+                            repairs.open(group, replica.member(), opened.machine.files() == null));
+            if (!isOverruled) {
+                checkMayStart(replica, stores);
+            }
             var environment = replica.environment(stores, random.split());
             replica.start(
                     setup.customizer()
@@ -412,7 +448,7 @@ final class Replicas<R> {
             throw failure;
         }
         synchronized (this) {
-            running.put(group, new Running<>(replica, opened.own));
+            running.put(group, new Running<>(replica, opened.own, stores.snapshots()));
             stopped.remove(group);
             listeners.forEach(replica::listen);
         }
@@ -445,24 +481,31 @@ final class Replicas<R> {
                         });
     }
 
-    private MemberStores openStores(GroupId group) throws IOException {
-        corrupt.remove(group);
-        var snapshots = setup.environment().disk().directory(snapshotDirectory(group));
-        try {
-            return MemberStores.openIntact(log.files(group.value()), snapshots);
-        } catch (CorruptLogException | CorruptSnapshotException e) {
-            corrupt.add(group);
-            throw e;
+    /// No leader would ever repair a sole voter.
+    private void checkMayStart(Replica<R> replica, MemberStores stores) throws CorruptLogException {
+        if (stores.log().recovery().ballot().repairing()
+                && stores.membership().voters().equals(Set.of(replica.member()))) {
+            throw new CorruptLogException(
+                    ("the only voter of group %d may have lost its last writes in a corrupt part"
+                                    + " of the shared log. To go on without them, start the"
+                                    + " replica, and vouch for it")
+                            .formatted(replica.group().value()));
         }
     }
 
-    /// A repair that fails is not repeated until the replica is started again.
-    private void repair(GroupId group) throws IOException {
-        corrupt.remove(group);
-        var snapshots = setup.environment().disk().directory(snapshotDirectory(group));
-        try (var stores = MemberStores.open(log.files(group.value()), snapshots, true)) {
-            stores.repairs().forEach(repair -> LOG.warn("group {}: {}", group.value(), repair));
-        }
+    private void onRepairEnded(GroupId group, @Nullable IOException failure) {
+        inBackground(
+                group,
+                "start its replica after a repair",
+                () -> {
+                    if (failure != null) {
+                        failures.put(group, failure);
+                        throw failure;
+                    }
+                    return exists(group)
+                            ? ensureRunning(group, null).thenAccept(started -> {})
+                            : completedFuture(null);
+                });
     }
 
     static String snapshotDirectory(GroupId group) {
@@ -474,7 +517,7 @@ final class Replicas<R> {
     }
 
     private CompletableFuture<Void> shutDown(GroupId group) {
-        corrupt.remove(group);
+        repairs.cancel(group);
         var replica = running(group);
         if (replica == null) {
             return completedFuture(null);
@@ -564,6 +607,7 @@ final class Replicas<R> {
     /// Stops all replicas.
     void close(RaftException.Stopped reason) {
         control.close(reason);
+        repairs.close();
         var all = running();
         all.forEach(replica -> replica.node().stop());
         var closed = new ArrayList<CompletableFuture<Void>>();

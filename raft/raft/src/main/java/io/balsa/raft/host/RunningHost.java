@@ -13,6 +13,9 @@ import io.balsa.raft.RaftHost;
 import io.balsa.raft.RaftNode;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.Subscription;
+import io.balsa.raft.log.repair.CommitRecord;
+import io.balsa.raft.log.repair.EvidenceFiles;
+import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.shared.SharedLog;
 import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.GroupId;
@@ -22,6 +25,7 @@ import io.balsa.raft.net.PeerAddress;
 import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.metrics.RaftCounters;
+import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.raft.spi.DiskSpace;
 
 import org.jspecify.annotations.Nullable;
@@ -112,7 +116,16 @@ public final class RunningHost<R> implements RaftHost<R> {
 
     private static <R> RunningHost<R> start(HostSetup<R> setup) throws IOException {
         var environment = setup.environment();
-        var log = HostLog.open(setup);
+        var record = new CommitRecord(new EvidenceFiles(environment.disk().directory("recovery")));
+        var files = environment.disk().directory("log");
+        if (setup.hosts().size() == 1
+                && record.committed().index() > 0
+                && !SegmentedLog.exists(files)) {
+            throw new CorruptLogException(
+                    "the log of this host is missing, and no other host has its groups:"
+                            + " restore it");
+        }
+        var log = SharedLog.open(files, environment.segmentBytes(), record);
         environment.resources().add(log);
         log.repairs().forEach(repair -> LOG.warn("host {}: {}", setup.id(), repair));
         var host = new RunningHost<>(setup, log);
@@ -355,6 +368,7 @@ public final class RunningHost<R> implements RaftHost<R> {
                                     balancer.priority(),
                                     address));
             peers().roundTrips().measure(peers().liveHosts(), now);
+            replicas.onHeartbeat();
         }
         var liveness = peers().liveness();
         if (liveness != announced) {

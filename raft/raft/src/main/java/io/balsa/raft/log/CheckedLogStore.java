@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 ///
 /// It compares ids, not contents, so it is cheap enough for production. It cannot check durability;
 /// `LogStoreContract` in `raft-testkit` does.
-public final class CheckedLogStore implements LogStore {
+public final class CheckedLogStore implements LogStore, RecordedCommit {
     private static final String CONTRACT = "LogStore";
 
     private final LogStore store;
@@ -66,6 +66,11 @@ public final class CheckedLogStore implements LogStore {
 
     private void checkOpen() {
         check(!isClosed, "a closed store is not used", () -> "it is already closed");
+    }
+
+    @Override
+    public long committedIndex() {
+        return store instanceof RecordedCommit log ? log.committedIndex() : 0;
     }
 
     @Override

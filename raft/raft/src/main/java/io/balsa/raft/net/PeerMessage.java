@@ -45,6 +45,7 @@ public sealed interface PeerMessage {
             case Routed routed -> routed.message.bytes();
             case Labelled labelled -> labelled.body.bytes();
             case VersionCheck unused -> 0;
+            case Repair repair -> repair.message.bytes();
             case ProposalAccepted unused -> 0;
             case ProposalRejected unused -> 0;
             case ChangeRequest unused -> 0;
@@ -74,6 +75,11 @@ public sealed interface PeerMessage {
         /// Stands for a message without one, as Balsa 0.1.0 sends it.
         public static final Label NONE = new Label(Charter.NO_IDENTITY, Charter.FIRST_VERSION, 0);
 
+        /// Whether its sender is known not to belong to the group with the identity `own`.
+        public boolean isForeignTo(long own) {
+            return identity != own && identity != Charter.NO_IDENTITY && own != Charter.NO_IDENTITY;
+        }
+
         public static Label of(PeerMessage message) {
             return message instanceof Labelled labelled ? labelled.label : NONE;
         }
@@ -88,6 +94,9 @@ public sealed interface PeerMessage {
             }
         }
     }
+
+    /// Between a damaged member, which does not run yet, and another. It never reaches a node.
+    record Repair(RepairMessage message) implements PeerMessage {}
 
     /// Asks for the receiver's [Label], or responds with the sender's.
     record VersionCheck(boolean isResponse) implements PeerMessage {}
@@ -105,6 +114,13 @@ public sealed interface PeerMessage {
                     wrapped.hasMatchingEntries(),
                     "a message that refers to entries is sent with them");
             return wrapped;
+        }
+
+        /// Whether a leader or a candidate sends it on its own, also to a member that is silent.
+        public boolean isCall() {
+            return message instanceof Message.AppendEntries
+                    || message instanceof Message.Heartbeat
+                    || message instanceof Message.RequestPreVote;
         }
 
         /// Whether the entries match the range in the message. Checks only the first and the last.

@@ -3,6 +3,7 @@ package io.balsa.raft.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -11,10 +12,12 @@ import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftMember;
 import io.balsa.raft.RaftMemberBuilder;
 import io.balsa.raft.RaftNode;
+import io.balsa.raft.RaftState;
 import io.balsa.raft.RequestOptions;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.log.ContractViolation;
 import io.balsa.raft.log.MemoryLog;
+import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.certificate.TestAuthority;
 import io.balsa.raft.testkit.contract.Polling;
@@ -26,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -33,6 +37,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 class RaftMemberIT {
@@ -246,6 +251,82 @@ class RaftMemberIT {
     }
 
     // ---- Members ----
+
+    @Test
+    void healsWithAnotherCorruptEntryOnEachMember() throws Exception {
+        var initialMembers = writeAndStop("first word", "second word", "third word", "last word");
+        corrupt(1, "first word");
+        corrupt(2, "second word");
+        corrupt(3, "third word");
+
+        start(1, initialMembers);
+        var states = new CopyOnWriteArrayList<RaftState>();
+        member(1).listen(states::add);
+        var led = member(1).await().leader(Duration.ofSeconds(60));
+
+        assertThat(member(1).state().logTrust()).isEqualTo(LogTrust.REPAIRING);
+        assertThatThrownBy(member(1).await().leader(Duration.ofMillis(1))::join)
+                .hasRootCauseInstanceOf(RaftException.TimedOut.class);
+
+        start(2, initialMembers);
+        start(3, initialMembers);
+        led.join();
+        write(1, "new word");
+
+        assertThat(words(1)).contains("first word", "second word", "third word", "last word");
+        Polling.until("the listener is called", () -> !states.isEmpty());
+    }
+
+    @Test
+    void aDamagedMemberCanBeClosedAndOverruledWhileItWaits() throws Exception {
+        var initialMembers = writeAndStop("first word", "last word");
+        corrupt(1, "first word");
+        start(1, initialMembers);
+        var led = member(1).await().leader(Duration.ofSeconds(60));
+
+        stop(1);
+
+        assertThatThrownBy(led::join).hasRootCauseInstanceOf(RaftException.Stopped.class);
+        assertThat(directory.resolve("m1/log/0000000001.log.damaged")).doesNotExist();
+
+        start(1, initialMembers);
+        member(1).membership().vouchForThisMember().join();
+
+        assertThat(directory.resolve("m1/log/0000000001.log.damaged")).exists();
+    }
+
+    private String writeAndStop(String... words) throws IOException {
+        var initialMembers = FreePorts.members(3);
+        for (var id = 3; id >= 1; id--) {
+            start(id, initialMembers);
+        }
+        for (var word : words) {
+            write(1, word);
+            var index = member(1).state().appliedIndex();
+            for (var member : members.values()) { // Each entry is a write of its own.
+                member.await()
+                        .until(
+                                "a durable entry",
+                                state -> state.log().durableIndex() >= index,
+                                Duration.ofSeconds(60))
+                        .join();
+            }
+        }
+        awaitAll(member(1).state().appliedIndex());
+        List.of(1, 2, 3).forEach(this::stop);
+        return initialMembers;
+    }
+
+    private void corrupt(int id, String word) throws IOException {
+        var segment = directory.resolve("m%d/log/0000000001.log".formatted(id));
+        try (var file = new RandomAccessFile(segment.toFile(), "rw")) {
+            var start = new byte[64 << 10];
+            file.readFully(start);
+            var position = new String(start, ISO_8859_1).indexOf(word);
+            file.seek(position);
+            file.write(start[position] ^ 1);
+        }
+    }
 
     private void start(int id, String initialMembers) throws IOException {
         members.put(id, builder(id, initialMembers).start());

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A [ChaosRun] that upgrades a cluster, goes back, and upgrades it again, with faults after each
-/// member. Then it uses the new cluster version, after which there is no way back.
+/// A [ChaosRun] that upgrades all members but one, goes back, and then upgrades all, with faults
+/// after each member. After that, there is no way back.
 ///
 /// `tests/releases/upgrade.sh` builds the two launchers, `upgrade.from` and `upgrade.to`. In the
 /// second, a rotation of the token key stands for a feature that needs the next cluster version.
@@ -38,7 +38,7 @@ class UpgradeIT {
 
     @Test
     @Timeout(value = 24, unit = HOURS) // The length is a parameter, and every wait has a timeout.
-    void goesBackUntilTheNewVersionIsUsed() throws Exception {
+    void goesBackUntilAllMembersAreUpgraded() throws Exception {
         assumeFalse(OLD.isEmpty() || NEW.isEmpty(), "tests/releases/upgrade.sh runs this test");
 
         new ChaosRun(processes, 3, List.of(OLD)).check(UpgradeIT::upgrade);
@@ -46,23 +46,23 @@ class UpgradeIT {
 
     private static void upgrade(ChaosCluster cluster, Nemesis nemesis) throws Exception {
         nemesis.injectFor(FAULTS, _ -> true);
+        var last = cluster.members().last();
         for (var launcher : List.of(NEW, OLD, NEW)) {
-            for (var member : cluster.members()) {
-                System.out.printf("member %d gets %s%n", member, launcher);
-                cluster.slot(member).install(List.of(launcher));
-                cluster.restart(member);
-                if (launcher.equals(NEW) && member < cluster.members().last()) {
+            for (var member : cluster.members().headSet(last)) {
+                install(cluster, member, launcher);
+                if (launcher.equals(NEW)) {
                     assertThatThrownBy(() -> useTheNewVersion(cluster, member))
                             .hasMessageContaining("too old for this command");
                 }
                 nemesis.injectFor(FAULTS, _ -> true);
             }
         }
-
         var formats = new TreeMap<Integer, String>();
         for (var member : cluster.members()) {
             formats.put(member, format(cluster, member));
         }
+        install(cluster, last, NEW);
+        nemesis.injectFor(FAULTS, _ -> true);
         cluster.retry("the new version is used", () -> useTheNewVersion(cluster, 1));
         for (var member : cluster.members()) {
             Polling.untilTrue(
@@ -72,6 +72,13 @@ class UpgradeIT {
         }
         nemesis.injectFor(FAULTS, _ -> true);
         nemesis.fillDisksWithHistory();
+    }
+
+    private static void install(ChaosCluster cluster, int member, String launcher)
+            throws Exception {
+        System.out.printf("member %d gets %s%n", member, launcher);
+        cluster.slot(member).install(List.of(launcher));
+        cluster.restart(member);
     }
 
     private static void useTheNewVersion(ChaosCluster cluster, int member) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.disk.Disk;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.RaftNode;
@@ -16,6 +17,7 @@ import io.balsa.raft.host.HostSetup.HostOptions;
 import io.balsa.raft.log.segment.SegmentReport;
 import io.balsa.raft.micrometer.HostMeters;
 import io.balsa.raft.model.GroupId;
+import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipChange;
 import io.balsa.raft.node.member.Node;
@@ -47,6 +49,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -570,7 +573,8 @@ class RaftHostTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aCorruptLogIsNotRepairedAtTheCostOfASoleReplica(boolean isPurged) throws IOException {
+    void aSoleReplicaThatMayHaveLostARecordWaitsForTheOperator(boolean isPurged)
+            throws IOException {
         create(0);
         await(host(1).create(GROUP, Set.of(id(1))));
         await(node(1, GROUP).propose(put(1)));
@@ -584,16 +588,20 @@ class RaftHostTest {
         }
         var sole = cluster.hostOf(id(1));
         var log = sole.machine().disk().directory("log");
-        var segment = "log/" + SegmentReport.files(log).getFirst();
-
-        sole.machine().disk().flipBit(segment, 200);
         sole.crash();
-        assertThatThrownBy(sole::start).hasMessageContaining("would empty the groups [1]");
+        sole.machine().disk().powerOn();
+        var last = SegmentReport.files(log).getLast();
+        sole.machine().disk().flipBit("log/" + last, 8 * byteOfLastRecord(log, last));
+        cluster.onCorrupted(id(1));
 
-        sole.machine().disk().flipBit(segment, 200);
-        sole.crash();
         sole.start();
-        liveness.awaitSilence();
+        cluster.run(5);
+
+        assertThat(host(1).status().failures()).containsOnlyKeys(GROUP);
+        assertThat(node(1, other).state().logTrust()).isEqualTo(LogTrust.PROVEN);
+
+        await(await(host(1).start(GROUP)).membership().vouchForThisMember());
+        await(node(1, GROUP).propose(put(2)));
     }
 
     @ParameterizedTest
@@ -607,6 +615,18 @@ class RaftHostTest {
         liveness.awaitSilence();
 
         assertThat(cluster.coverage().of("corrupt logs replaced")).isOne();
+    }
+
+    private static long byteOfLastRecord(Disk disk, String name) throws IOException {
+        try (var file = disk.open(name)) {
+            var content = ByteBuffer.allocate((int) file.size());
+            file.read(0, content);
+            return IntStream.range(0, content.capacity())
+                            .filter(at -> content.get(at) != 0)
+                            .max()
+                            .orElseThrow()
+                    - 64;
+        }
     }
 
     private void writeUntilPurged() {

@@ -191,14 +191,18 @@ final class SimulatedHosts implements FaultTarget.Cluster<SimulatedHost> {
 
     /// After corruption, a replica must either know of its loss or have everything that it wrote.
     void onReplicaStarts(GroupId group, MemberId member, RecoveredLog found) {
-        if (suspects.remove(new Placement(group, RaftHost.hostOf(member)))
-                && found.ballot().unproven()
-                && found.log().lastIndex() == 0) {
+        if (suspects.remove(new Placement(group, RaftHost.hostOf(member)))) {
+            var checker = group(group).checker();
+            var before = checker.groupLogs().of(member);
             if (found.ballot().repairing()) {
                 note("corrupt logs replaced");
-                group(group).checker().onLogReplaced(member, found.ballot());
-            } else if (found.ballot().equals(Ballot.NONE)) {
-                group(group).checker().onDiskLost(member);
+                checker.onLogSalvaged(member, found);
+            } else if (found.ballot().equals(Ballot.NONE) && found.log().lastIndex() == 0) {
+                checker.onDiskLost(member);
+            } else if (found.log().previous().index() > before.onDisk().lastIndex()) {
+                checker.onLogSalvaged(member, found); // With another member's snapshot.
+            } else {
+                before.beginAfter(found.log().previous()); // A restored log may begin elsewhere.
             }
         }
         if (started.computeIfAbsent(group, _ -> new TreeSet<>()).add(member)
@@ -248,7 +252,7 @@ final class SimulatedHosts implements FaultTarget.Cluster<SimulatedHost> {
                             .ifPresent(leader -> quorums.onTransfer(leader, routed.to()));
                 }
             } else {
-                coverage.count("messages: " + routed.message().getClass().getSimpleName());
+                coverage.count("messages: " + routed.message().body().getClass().getSimpleName());
             }
         }
     }

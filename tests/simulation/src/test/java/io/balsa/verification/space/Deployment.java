@@ -1,5 +1,6 @@
 package io.balsa.verification.space;
 
+import io.balsa.base.disk.Disk;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.spi.DiskSpace;
 import io.balsa.raft.testkit.world.SimulatedDisk;
@@ -17,9 +18,14 @@ interface Deployment {
 
     SimulatedDisk disk(int process);
 
+    Disk log(int process);
+
+    /// The snapshots of the first group.
+    Disk snapshots(int process);
+
     DiskSpace space(int process);
 
-    /// The states of a running process, one for each group.
+    /// The states of the members that run in a process.
     List<RaftState> states(int process);
 
     void stop(int process);
@@ -28,6 +34,12 @@ interface Deployment {
 
     /// Writes a value. The earlier ones of the key become obsolete.
     void put(int key, int valueBytes);
+
+    /// Whether a process has applied such a value.
+    boolean holds(int process, int key, int valueBytes);
+
+    /// Takes a snapshot of each group, and leaves the log as it is.
+    void snapshot(int process);
 
     /// Deletes all keys, which makes their values obsolete.
     void deleteAll();

@@ -48,14 +48,19 @@ record HostAssembly(int groups, int segmentBytes) implements LibraryDeployment.A
                                         given.transport(),
                                         given.random(),
                                         new OpenResources()),
-                                _ -> new LibraryDeployment.Values(),
+                                given.machines()::apply,
                                 setup -> setup));
         if (given.id().equals(given.addresses().lastKey()) && host.groups().isEmpty()) {
             for (var group = 1; group <= groups; group++) {
                 var _ = host.create(new GroupId(group), given.addresses().keySet());
             }
         }
-        return () -> host.groups().stream().map(id -> host.node(id).orElseThrow()).toList();
+        return () -> host.groups().stream().flatMap(id -> host.node(id).stream()).toList();
+    }
+
+    @Override
+    public String snapshots() {
+        return "snapshots/1";
     }
 
     private record Directories(SimulatedDisk disk) implements HostSetup.HostDisk {

@@ -1,5 +1,6 @@
 package io.balsa.verification.space;
 
+import io.balsa.base.disk.Disk;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftNode;
 import io.balsa.raft.RaftState;
@@ -8,6 +9,7 @@ import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.spi.DiskSpace;
@@ -30,11 +32,14 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// An application of the library, whose keys are spread over its groups.
@@ -57,6 +62,9 @@ final class LibraryDeployment implements Deployment {
     interface Assembly {
         /// Starts a process. The result supplies its nodes, in the order of their groups.
         Supplier<List<RaftNode<Integer>>> start(Resources resources) throws IOException;
+
+        /// The directory with the snapshots of the first group.
+        String snapshots();
     }
 
     /// What a process is given.
@@ -66,9 +74,13 @@ final class LibraryDeployment implements Deployment {
             SimulatedDisk disk,
             SimulatedRuntime runtime,
             PeerTransport transport,
-            SplittableRandom random) {}
+            SplittableRandom random,
+            Function<GroupId, Values> machines) {}
 
-    private record Running(SimulatedRuntime runtime, Supplier<List<RaftNode<Integer>>> nodes) {}
+    private record Running(
+            SimulatedRuntime runtime,
+            Supplier<List<RaftNode<Integer>>> nodes,
+            Map<GroupId, Values> machines) {}
 
     LibraryDeployment(Assembly assembly) {
         this.assembly = assembly;
@@ -100,6 +112,30 @@ final class LibraryDeployment implements Deployment {
     }
 
     @Override
+    public Disk log(int process) {
+        return disk(process).directory("log");
+    }
+
+    @Override
+    public Disk snapshots(int process) {
+        return disk(process).directory(assembly.snapshots());
+    }
+
+    @Override
+    public boolean holds(int process, int key, int valueBytes) {
+        return running.get(process).machines.values().stream()
+                .anyMatch(state -> state.sizes.getOrDefault(key, -1) == valueBytes);
+    }
+
+    @Override
+    public void snapshot(int process) {
+        nodes(process)
+                .forEach(node -> {
+                    var _ = node.trigger().snapshot();
+                });
+    }
+
+    @Override
     public DiskSpace space(int process) {
         return nodes(process).getFirst().diskSpace();
     }
@@ -127,10 +163,18 @@ final class LibraryDeployment implements Deployment {
         }
         var runtime = machines.get(process).boot();
         var transport = network.transport(id, runtime);
+        var states = new HashMap<GroupId, Values>();
         var resources =
-                new Resources(id, addresses, disk(process), runtime, transport, random.split());
+                new Resources(
+                        id,
+                        addresses,
+                        disk(process),
+                        runtime,
+                        transport,
+                        random.split(),
+                        group -> states.merge(group, new Values(), (_, fresh) -> fresh));
         try {
-            running.put(process, new Running(runtime, assembly.start(resources)));
+            running.put(process, new Running(runtime, assembly.start(resources), states));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

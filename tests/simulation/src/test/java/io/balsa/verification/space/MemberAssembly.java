@@ -1,12 +1,15 @@
 package io.balsa.verification.space;
 
+import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.RaftNode;
-import io.balsa.raft.log.segment.SegmentedLog;
-import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.log.repair.SegmentFiles;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.options.NodeLimits;
+import io.balsa.raft.node.recovery.MemberRecovery;
 import io.balsa.raft.node.space.SharedDisk;
 
 import java.io.IOException;
@@ -20,23 +23,47 @@ final class MemberAssembly implements LibraryDeployment.Assembly {
     public Supplier<List<RaftNode<Integer>>> start(LibraryDeployment.Resources given)
             throws IOException {
         var disk = given.disk();
-        var environment =
-                new RaftSetup.Environment(
-                        given.runtime(),
-                        SegmentedLog.open(disk.directory("log"), Deployment.FILE_BYTES),
-                        DiskSnapshots.open(disk.directory("snapshots")),
-                        given.transport(),
-                        given.random(),
-                        Observer.NONE);
-        var setup =
-                RaftSetup.of(
+        var space = new SharedDisk(disk.directory("space"), Deployment.FILE_BYTES);
+        MemberRecovery.Starter<Integer> starter =
+                (log, snapshots, transport) -> {
+                    var environment =
+                            new RaftSetup.Environment(
+                                    given.runtime(),
+                                    log,
+                                    snapshots,
+                                    transport,
+                                    given.random(),
+                                    Observer.NONE);
+                    var setup =
+                            RaftSetup.of(
+                                    given.id(),
+                                    LibraryDeployment.TIMING,
+                                    Membership.ofVoters(given.addresses()),
+                                    environment,
+                                    given.machines().apply(GroupId.FIRST));
+                    return Node.start(setup.withDisk(space));
+                };
+        var member =
+                MemberRecovery.start(
+                        new MemberRecovery.Setup<>(
                                 given.id(),
+                                given.addresses().keySet(),
                                 LibraryDeployment.TIMING,
-                                Membership.ofVoters(given.addresses()),
-                                environment,
-                                new LibraryDeployment.Values())
-                        .withDisk(new SharedDisk(disk.directory("space"), Deployment.FILE_BYTES));
-        var nodes = List.<RaftNode<Integer>>of(Node.start(setup));
-        return () -> nodes;
+                                NodeLimits.DEFAULT,
+                                new SegmentFiles(disk.directory("log"), Deployment.FILE_BYTES),
+                                disk.directory(snapshots()),
+                                disk.directory("recovery"),
+                                true,
+                                space,
+                                given.runtime(),
+                                given.transport(),
+                                new OpenResources(),
+                                starter));
+        return () -> List.of(member);
+    }
+
+    @Override
+    public String snapshots() {
+        return "snapshots";
     }
 }

@@ -1,5 +1,6 @@
 package io.balsa.verification.space;
 
+import io.balsa.base.disk.Disk;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.spi.DiskSpace;
 import io.balsa.raft.testkit.world.SimulatedDisk;
@@ -36,13 +37,33 @@ final class ServerDeployment implements Deployment {
     }
 
     @Override
+    public Disk log(int process) {
+        return disk(process);
+    }
+
+    @Override
+    public Disk snapshots(int process) {
+        return disk(process);
+    }
+
+    @Override
+    public boolean holds(int process, int key, int valueBytes) {
+        return clients.get(process).get("key-" + key, 0).length() == valueBytes;
+    }
+
+    @Override
+    public void snapshot(int process) {
+        var _ = servers.get(process).running().kernel().node().trigger().snapshot();
+    }
+
+    @Override
     public DiskSpace space(int process) {
         return servers.get(process).running().kernel().node().diskSpace();
     }
 
     @Override
     public List<RaftState> states(int process) {
-        return List.of(servers.get(process).state());
+        return servers.get(process).isUp() ? List.of(servers.get(process).state()) : List.of();
     }
 
     @Override

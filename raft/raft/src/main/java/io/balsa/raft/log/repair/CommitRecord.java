@@ -3,6 +3,7 @@ package io.balsa.raft.log.repair;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.base.disk.GrowingFile;
+import io.balsa.base.disk.MemoryDisk;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.LogStore;
 
@@ -38,8 +39,8 @@ public final class CommitRecord {
     private volatile EntryId committed = EntryId.NONE;
     private volatile List<Milestone> milestones;
 
-    /// Guarded by this.
-    private int unsyncedRecords;
+    /// Written only under this object's lock.
+    private volatile int unsyncedRecords;
 
     /// A committed entry, by which two members can compare their histories.
     ///
@@ -55,6 +56,11 @@ public final class CommitRecord {
         this.files = files;
         read(COMMITTED).forEach(entry -> committed = entry.id);
         milestones = read(MILESTONES);
+    }
+
+    /// One that is not stored, for a log whose end is recorded in another way.
+    public static CommitRecord inMemory() throws IOException {
+        return new CommitRecord(new EvidenceFiles(new MemoryDisk()));
     }
 
     private List<Milestone> read(String name) throws IOException {
@@ -98,8 +104,8 @@ public final class CommitRecord {
         committed = entry;
     }
 
-    /// Whether [#advance] would write anything.
-    public synchronized boolean isBehind(EntryId entry) {
+    /// Whether [#advance] would write anything. Never blocks.
+    public boolean isBehind(EntryId entry) {
         return entry.index() > committed.index() || unsyncedRecords > 0;
     }
 

@@ -1,7 +1,5 @@
 package io.balsa.raft.log.repair;
 
-import static java.util.Objects.requireNonNull;
-
 import io.balsa.base.disk.Disk;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
@@ -20,18 +18,16 @@ public final class LogLender {
     private static final int BATCH_BYTES = 1 << 20;
 
     private final LogParts log;
-    private final Disk snapshots;
 
     private LogParts.@Nullable Entries scanned;
     private EntryId scannedAt = EntryId.NONE;
 
-    public LogLender(LogParts log, Disk snapshots) {
+    public LogLender(LogParts log) {
         this.log = log;
-        this.snapshots = snapshots;
     }
 
     /// What a member that is not running has. Verifies its snapshot.
-    Inventory describeDamaged() throws IOException {
+    Inventory describeDamaged(Disk snapshots) throws IOException {
         forget();
         try (var store =
                 MemberStores.hasIntactSnapshot(snapshots)
@@ -70,12 +66,8 @@ public final class LogLender {
     }
 
     /// A batch of the latest snapshot's content.
-    ///
-    /// @param store null unless the member is running
-    public ByteBuffer snapshotBytes(long position, @Nullable SnapshotStore store)
-            throws IOException {
-        try (var own = store == null ? DiskSnapshots.open(snapshots) : null;
-                var latest = (own != null ? own : requireNonNull(store)).open()) {
+    public static ByteBuffer snapshotBytes(long position, SnapshotStore store) throws IOException {
+        try (var latest = store.open()) {
             if (latest == null) {
                 throw new IOException("it has no snapshot");
             }

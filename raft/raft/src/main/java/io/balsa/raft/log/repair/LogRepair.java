@@ -105,21 +105,22 @@ public final class LogRepair implements Closeable {
         return null;
     }
 
-    /// Takes the response to a [ForSnapshot].
-    public void acceptSnapshot(ByteBuffer content) throws IOException {
+    /// Takes the response to a [ForSnapshot], and returns this.
+    public LogRepair acceptSnapshot(ByteBuffer content) throws IOException {
         if (!content.hasRemaining()) {
             throw new IOException("the other member's snapshot has changed");
         }
         try {
             requireNonNull(snapshot).write(content);
+            return this;
         } catch (IllegalArgumentException invalid) {
             throw new IOException(
                     "another member has sent invalid data: " + invalid.getMessage(), invalid);
         }
     }
 
-    /// Takes the response to a [ForEntries].
-    public void acceptEntries(List<Entry> entries) throws IOException {
+    /// Takes the response to a [ForEntries], and returns this.
+    public LogRepair acceptEntries(List<Entry> entries) throws IOException {
         var piece = pieces.getFirst();
         var wanted = entries.stream().limit(piece.lastIndex() - piece.first().index() + 1).toList();
         var isRequested = !wanted.isEmpty();
@@ -133,6 +134,7 @@ public final class LogRepair implements Closeable {
             throw new IOException("another member cannot send entry " + piece.first());
         }
         append(wanted);
+        return this;
     }
 
     private void append(List<Entry> entries) throws IOException {

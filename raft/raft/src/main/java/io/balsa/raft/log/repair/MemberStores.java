@@ -9,7 +9,6 @@ import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.spi.CorruptLogException;
@@ -22,7 +21,6 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// A member's log and snapshots, opened together.
@@ -53,28 +51,6 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
     public static MemberStores open(LogFiles log, Disk snapshots, boolean isRepairing)
             throws IOException {
         return isRepairing ? openAndRepair(log, snapshots) : openUnchanged(log, snapshots);
-    }
-
-    /// Opens and [verifies][#verify] both, and repairs them if the stored membership has another
-    /// voter, which can send the data again. What an earlier repair has quarantined is deleted only
-    /// if it was restored.
-    ///
-    /// @throws CorruptLogException if it has none, or the corruption hides it; nothing is changed
-    /// @throws CorruptSnapshotException likewise
-    public static MemberStores openOrRepair(SegmentFiles log, Disk snapshots, MemberId self)
-            throws IOException {
-        if (log.hasUnrestoredEntries()) {
-            QuarantinedFiles.keep(snapshots);
-            QuarantinedFiles.keep(log.disk());
-        }
-        try {
-            return openIntact(log, snapshots);
-        } catch (CorruptLogException | CorruptSnapshotException corruption) {
-            if (Set.of(self).containsAll(remains(log, snapshots).membership.voters())) {
-                throw corruption;
-            }
-            return openAndRepair(log, snapshots);
-        }
     }
 
     /// What can still be read of a log and snapshots, one of which is corrupt or missing.

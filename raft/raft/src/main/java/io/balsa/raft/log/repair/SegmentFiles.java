@@ -98,10 +98,19 @@ public record SegmentFiles(Disk disk, int segmentBytes) implements LogFiles, Log
         QuarantinedFiles.delete(disk);
     }
 
+    /// Keeps for good what an earlier repair has quarantined, unless it was restored. A member also
+    /// counts as recovered when an operator has vouched for it, or for a leader that lacks its
+    /// entries.
+    public void keepUnrestored(Disk snapshots) throws IOException {
+        if (hasUnrestoredEntries()) {
+            QuarantinedFiles.keep(snapshots);
+            QuarantinedFiles.keep(disk);
+        }
+    }
+
     /// Whether there is a quarantined log that the next step would delete or replace, although the
-    /// present log does not continue it. A member also counts as recovered when an operator has
-    /// vouched for it, or for a leader that lacks its entries.
-    boolean hasUnrestoredEntries() throws IOException {
+    /// present log does not continue it.
+    private boolean hasUnrestoredEntries() throws IOException {
         var quarantined = IntactEntries.quarantined(disk);
         if (quarantined.isEmpty()) {
             return false;

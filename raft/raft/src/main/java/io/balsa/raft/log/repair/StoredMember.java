@@ -1,12 +1,16 @@
 package io.balsa.raft.log.repair;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.balsa.base.disk.Disk;
+import io.balsa.raft.core.Charter;
+import io.balsa.raft.log.CharterFormat;
 import io.balsa.raft.log.directory.QuarantinedFiles;
 import io.balsa.raft.log.repair.Damage.Kind;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.SnapshotStore;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.Membership;
@@ -56,7 +60,7 @@ public final class StoredMember implements Closeable {
         this.snapshots = snapshots;
         this.record = record;
         var parts = log.parts();
-        lender = parts == null ? null : new LogLender(parts, snapshots);
+        lender = parts == null ? null : new LogLender(parts);
     }
 
     public CommitRecord record() {
@@ -130,8 +134,32 @@ public final class StoredMember implements Closeable {
                         kind,
                         what,
                         last,
-                        lender.describeDamaged(),
+                        lender.describeDamaged(snapshots),
                         !last.equals(Ballot.UNKNOWN) && parts.hasBallot());
+    }
+
+    /// The identity of a damaged member's group, from its snapshot or the entry of its first
+    /// leader; [Charter#NO_IDENTITY] if neither shows one.
+    public long identity(Damage damage) {
+        var intact = damage.intact();
+        if (intact == null || lender == null) {
+            return Charter.NO_IDENTITY;
+        } else if (intact.snapshot() != null) {
+            return intact.snapshot().metadata().charter().identity();
+        }
+        var index = Charter.FIRST_LEADERS_INDEX;
+        for (var span : intact.spans().reversed()) {
+            if (span.first() == index) {
+                try {
+                    var first = lender.entries(new EntryId(span.term(), index), index).getFirst();
+                    return requireNonNullElse(CharterFormat.proposedBy(first), Charter.NONE)
+                            .identity();
+                } catch (IOException unreadable) {
+                    LOG.debug("cannot read the first leader's entry", unreadable);
+                }
+            }
+        }
+        return Charter.NO_IDENTITY;
     }
 
     /// Quarantines what is corrupt. If entries are lost, the ballot records that before the
@@ -161,12 +189,16 @@ public final class StoredMember implements Closeable {
     }
 
     /// See [LogLender#snapshotBytes].
+    ///
+    /// @param store null unless the member is running
     public ByteBuffer lendSnapshot(long position, @Nullable SnapshotStore store)
             throws IOException {
         if (repair != null && repair.replacesSnapshot()) {
             throw new IOException("its snapshot is being replaced");
         }
-        return requireNonNull(lender).snapshotBytes(position, store);
+        try (var own = store == null ? DiskSnapshots.open(snapshots) : null) {
+            return LogLender.snapshotBytes(position, own != null ? own : requireNonNull(store));
+        }
     }
 
     /// The stores as they are, which stay this object's.

@@ -20,7 +20,7 @@ public final class IntactEntries {
 
     /// Receives the entries, including those that were truncated later.
     public interface Visitor {
-        void onEntry(Entry entry);
+        void onEntry(Entry entry) throws IOException;
 
         /// Entries may be missing here. After the last call, the log is complete up to its end.
         default void onGap() {}

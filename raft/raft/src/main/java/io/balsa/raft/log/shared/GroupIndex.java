@@ -2,6 +2,7 @@ package io.balsa.raft.log.shared;
 
 import static io.balsa.raft.core.Check.check;
 
+import io.balsa.raft.log.repair.LogRemains;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.Entry;
@@ -149,6 +150,44 @@ final class GroupIndex {
         return true;
     }
 
+    /// The entries that are in some record.
+    synchronized List<LogRemains.Span> spans() {
+        var spans = new ArrayList<LogRemains.Span>();
+        var previousTerm = state.base().term();
+        for (var first = state.base().index() + 1; has(first); ) {
+            var term = termOf(first);
+            var last = first;
+            while (has(last + 1) && termOf(last + 1) == term) {
+                last++;
+            }
+            if (term != 0) {
+                spans.add(new LogRemains.Span("", term, first, last, previousTerm));
+            }
+            previousTerm = term;
+            first = last + 1;
+        }
+        return spans;
+    }
+
+    /// 0 if the entry is in no record.
+    private long termOf(long index) {
+        return isIn(index, MISSING) ? 0 : slots[slot(index) + TERM];
+    }
+
+    /// Forgets the entries that a lost record may have replaced, now that the log is known to have
+    /// `proofs`. An entry proves all earlier ones of its term, and the log before those (§5.3).
+    synchronized void keepOnlyProvenBy(List<EntryId> proofs) {
+        var index = state.last().index();
+        while (has(index) && !isProven(new EntryId(termOf(index), index), proofs)) {
+            drop(slot(index--));
+        }
+    }
+
+    private static boolean isProven(EntryId entry, List<EntryId> proofs) {
+        return proofs.stream()
+                .anyMatch(proof -> proof.term() == entry.term() && proof.index() >= entry.index());
+    }
+
     /// The record of each entry that [io.balsa.raft.spi.LogStore#read] returns.
     synchronized long[] sequences(long firstIndex, long lastIndex, long bytesMax) {
         check(firstIndex >= 1 && firstIndex <= lastIndex, "a read requests a non-empty range");
@@ -180,7 +219,7 @@ final class GroupIndex {
     synchronized List<Long> membershipIndexes() {
         var indexes = new ArrayList<Long>();
         for (var index = state.base().index() + 1; has(index); index++) {
-            if (slots[slot(index) + SIZE] < 0) {
+            if (!isIn(index, MISSING) && slots[slot(index) + SIZE] < 0) {
                 indexes.add(index);
             }
         }
@@ -205,6 +244,20 @@ final class GroupIndex {
                 new GroupState(Ballot.NONE, EntryId.NONE, EntryId.NONE, null);
 
         GroupState withBase(EntryId base) {
+            return new GroupState(ballot, base, last, unusable);
+        }
+
+        /// The state of a log that a snapshot up to `base` completes, or replaces.
+        GroupState beginningAfter(EntryId base) {
+            var end = base.index() >= last.index() ? base : last;
+            var raised =
+                    ballot.term() >= end.term()
+                            ? ballot
+                            : new Ballot(end.term(), null, ballot.unproven(), ballot.lost());
+            return new GroupState(raised, base, end, unusable);
+        }
+
+        GroupState withBallot(Ballot ballot) {
             return new GroupState(ballot, base, last, unusable);
         }
 

@@ -39,24 +39,35 @@ final class GroupLog implements LogStore {
         this.group = group;
         var index = journal.index(group);
         var state = checkUsable(group, index.state());
-        var memberships = new ArrayList<MembershipEntry>();
-        for (var at : index.membershipIndexes()) {
-            memberships.add(membership(journal.read(group, at, at, 0).getFirst()));
+        if (!index.isComplete()) {
+            throw new CorruptLogException(
+                    "entries of group %d were in a corrupt part of the shared log."
+                            .formatted(group));
         }
+        var memberships = memberships(journal, group);
         var log = new LogSlice(state.base(), index.termStarts(), state.last().index(), memberships);
         recovery = new RecoveredLog(state.ballot(), log, index.sizes());
     }
 
     static GroupState checkUsable(long group, GroupState state) throws CorruptLogException {
         if (state.unusable() != null) {
-            throw new CorruptLogException(
+            throw CorruptLogException.unusable(
                     "this replica of group %d must not be used again; delete it: %s"
                             .formatted(group, state.unusable()));
         }
         return state;
     }
 
-    private MembershipEntry membership(Entry entry) throws CorruptLogException {
+    /// Those that are intact.
+    static List<MembershipEntry> memberships(Journal journal, long group) throws IOException {
+        var memberships = new ArrayList<MembershipEntry>();
+        for (var at : journal.index(group).membershipIndexes()) {
+            memberships.add(membership(group, journal.read(group, at, at, 0).getFirst()));
+        }
+        return memberships;
+    }
+
+    private static MembershipEntry membership(long group, Entry entry) throws CorruptLogException {
         try {
             return new MembershipEntry(entry.id(), MembershipFormat.decode(entry.payload()));
         } catch (IllegalArgumentException unknown) {

@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// write; any number may read.
 final class Journal implements AutoCloseable {
     /// The journal is never truncated, so one term is enough.
-    private static final long TERM = 1;
+    static final long TERM = 1;
 
     /// Reading one entry reads its whole record.
     private static final int RECORD_BYTES_MAX = 64 << 10;
@@ -41,7 +41,7 @@ final class Journal implements AutoCloseable {
     private final int frameBytesMax;
     private final Map<Long, GroupIndex> groups = new ConcurrentHashMap<>();
     private long firstSequence;
-    private long lastSequence;
+    private volatile long lastSequence;
     private long liveBytes;
 
     private Journal(SegmentedLog log, int segmentBytes) {
@@ -70,16 +70,10 @@ final class Journal implements AutoCloseable {
         while (lastSequence < end) {
             records(lastSequence + 1, end, READ_BYTES_MAX).forEach(this::apply);
         }
-        for (var group : groups()) {
-            if (!index(group).isComplete()) {
-                throw new CorruptLogException(
-                        "entries of group %d are missing from the shared log.".formatted(group));
-            }
-        }
     }
 
     private void apply(GroupRecord record) {
-        lastSequence++;
+        lastSequence = lastSequence + 1; // There is one writer.
         var index = groups.get(record.group());
         if (index == null) {
             index = new GroupIndex();
@@ -171,6 +165,11 @@ final class Journal implements AutoCloseable {
     }
 
     // ---- Cleaning ----
+
+    /// A record with the state of each group.
+    List<GroupRecord> states() {
+        return groups().stream().map(group -> GroupRecord.of(group, index(group).state())).toList();
+    }
 
     long firstSequence() {
         return firstSequence;

@@ -196,10 +196,7 @@ final class JournalCleaner {
 
     /// The states make the groups' purges durable, and keep the ballots of quiet groups.
     private void endPass() throws IOException {
-        appendUsingReserve(
-                journal.groups().stream()
-                        .map(group -> GroupRecord.of(group, journal.index(group).state()))
-                        .toList());
+        appendUsingReserve(journal.states());
         journal.deleteThrough(through);
         rejection = null;
     }

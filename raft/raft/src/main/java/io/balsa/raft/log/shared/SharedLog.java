@@ -4,23 +4,25 @@ import static io.balsa.raft.core.Check.check;
 
 import io.balsa.base.disk.Disk;
 import io.balsa.raft.log.directory.QuarantinedFiles;
+import io.balsa.raft.log.repair.CommitRecord;
 import io.balsa.raft.log.repair.LogFiles;
+import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.shared.GroupIndex.GroupState;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.LogSlice;
-import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.spi.LogStore.Completion;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -52,13 +54,18 @@ public final class SharedLog implements AutoCloseable {
     /// The default size of a segment.
     public static final int SEGMENT_BYTES = 32 << 20;
 
+    private static final Logger LOG = LoggerFactory.getLogger(SharedLog.class);
+
     private static final String QUARANTINED =
-            " The shared log is quarantined as .damaged; the other members of each group will"
-                    + " resend its data.";
+            " Its intact records were copied, and the shared log is quarantined as .damaged.";
 
     private final Journal journal;
     private final JournalCleaner cleaner;
+    private final CommitRecord record;
     private final List<String> repairs;
+
+    /// The last record when it was opened.
+    private final long openedAt;
 
     /// The groups that are open, or being replaced or deleted.
     private final Set<Long> inUse = ConcurrentHashMap.newKeySet();
@@ -81,7 +88,10 @@ public final class SharedLog implements AutoCloseable {
 
     private record Deletion(long group, Completion done) implements Request {}
 
-    private SharedLog(Journal journal, JournalCleaner cleaner, List<String> repairs) {
+    private SharedLog(
+            Journal journal, JournalCleaner cleaner, CommitRecord record, List<String> repairs) {
+        this.record = record;
+        openedAt = journal.lastSequence();
         this.journal = journal;
         this.cleaner = cleaner;
         this.repairs = repairs;
@@ -90,20 +100,41 @@ public final class SharedLog implements AutoCloseable {
     /// Opens the log on `disk`, or creates one on an empty disk.
     ///
     /// @param segmentBytes the size of new segments, a multiple of 4 KiB
-    /// @param isRepairing whether to quarantine a corrupt log. All groups then have an empty log,
-    ///   and a ballot that records the loss. Use this only if they have other members
-    /// @throws CorruptLogException when durable data is corrupt, and `isRepairing` is false
-    public static SharedLog open(Disk disk, int segmentBytes, boolean isRepairing)
+    /// @param record how far the log has been written. A corrupt or shorter one is salvaged: see
+    ///   [JournalSalvage]
+    public static SharedLog open(Disk disk, int segmentBytes, CommitRecord record)
             throws IOException {
         var repairs = new ArrayList<String>();
-        var journal = openJournal(disk, segmentBytes, isRepairing, repairs);
+        return open(
+                openJournal(disk, segmentBytes, record, repairs),
+                disk,
+                segmentBytes,
+                record,
+                repairs);
+    }
+
+    /// Opens or creates a log like [#open], but salvages nothing, and does not record its end.
+    ///
+    /// @throws CorruptLogException when durable data is corrupt
+    public static SharedLog openIntact(Disk disk, int segmentBytes) throws IOException {
+        return open(
+                Journal.open(disk, segmentBytes),
+                disk,
+                segmentBytes,
+                CommitRecord.inMemory(),
+                new ArrayList<>());
+    }
+
+    private static SharedLog open(
+            Journal journal, Disk disk, int segmentBytes, CommitRecord record, List<String> repairs)
+            throws IOException {
         try {
             repairs.addAll(journal.repairs());
             if (repairs.isEmpty() && !isAnyGroupRepairing(journal)) {
                 releaseQuarantined(disk, journal);
             }
             var cleaner = new JournalCleaner(disk, journal, segmentBytes);
-            return new SharedLog(journal, cleaner, List.copyOf(repairs));
+            return new SharedLog(journal, cleaner, record, List.copyOf(repairs));
         } catch (IOException | RuntimeException failure) {
             journal.close();
             throw failure;
@@ -111,22 +142,29 @@ public final class SharedLog implements AutoCloseable {
     }
 
     private static Journal openJournal(
-            Disk disk, int segmentBytes, boolean isRepairing, List<String> repairs)
+            Disk disk, int segmentBytes, CommitRecord record, List<String> repairs)
             throws IOException {
+        var written = record.committed().index();
         if (JournalSalvage.isInterrupted(disk)) {
             repairs.add("A crash interrupted a repair." + QUARANTINED);
         } else {
             try {
-                return Journal.open(disk, segmentBytes);
-            } catch (CorruptLogException corruption) {
-                if (!isRepairing) {
-                    throw corruption;
+                var journal = Journal.open(disk, segmentBytes);
+                if (journal.lastSequence() >= written) {
+                    return journal;
                 }
-                QuarantinedFiles.keep(disk);
+                journal.close();
+                repairs.add(
+                        "The shared log ends at record %d, but it had record %d.%s"
+                                .formatted(journal.lastSequence(), written, QUARANTINED));
+                JournalSalvage.begin(disk, true);
+            } catch (CorruptLogException corruption) {
                 repairs.add(corruption.corruption() + QUARANTINED);
+                JournalSalvage.begin(disk, SegmentedLog.lastEntryOfCorrupt(disk).index() < written);
             }
         }
-        JournalSalvage.replace(disk, segmentBytes);
+        record.forget(); // The new journal numbers its records anew.
+        JournalSalvage.finish(disk, segmentBytes);
         return Journal.open(disk, segmentBytes);
     }
 
@@ -148,15 +186,10 @@ public final class SharedLog implements AutoCloseable {
         QuarantinedFiles.delete(disk);
     }
 
-    /// The latest membership of each group that can still be read in a corrupt log, or
-    /// [MembershipEntry#NONE]. Changes nothing.
-    public static Map<Long, MembershipEntry> intactMemberships(Disk disk) throws IOException {
-        return JournalSalvage.intactMemberships(disk);
-    }
-
     private static boolean isAnyGroupRepairing(Journal journal) {
         return journal.groups().stream()
-                .anyMatch(group -> journal.index(group).state().ballot().repairing());
+                .map(journal::index)
+                .anyMatch(index -> index.state().ballot().repairing() || !index.isComplete());
     }
 
     /// The repairs that were made when the log was opened, one sentence each. Usually empty.
@@ -195,29 +228,9 @@ public final class SharedLog implements AutoCloseable {
         }
     }
 
-    /// The log of a group, for [io.balsa.raft.log.repair.MemberStores]. A repair discards the
-    /// entries of this group alone.
+    /// The log of a group, for its recovery.
     public LogFiles files(long group) {
-        return new LogFiles() {
-            @Override
-            public LogStore open() throws IOException {
-                return SharedLog.this.open(group);
-            }
-
-            @Override
-            public void replace() throws IOException {
-                acquire(group);
-                try {
-                    GroupLog.checkUsable(group, journal.index(group).state());
-                    changeState(group, state -> state.afterCorruption(state.last()));
-                } finally {
-                    inUse.remove(group);
-                }
-            }
-
-            @Override
-            public void deleteQuarantined() {}
-        };
+        return new GroupFiles(this, journal, group);
     }
 
     /// Deletes the ballot and the entries of a group, even on a full disk. The deletion is durable
@@ -234,7 +247,7 @@ public final class SharedLog implements AutoCloseable {
         submit(new Deletion(group, releasing));
     }
 
-    private void acquire(long group) {
+    void acquire(long group) {
         if (!inUse.add(group)) {
             throw new IllegalStateException("the log of group %d is in use".formatted(group));
         }
@@ -286,6 +299,39 @@ public final class SharedLog implements AutoCloseable {
         } finally {
             writer.unlock();
         }
+    }
+
+    /// Appends the records of a repair, durably.
+    void append(List<GroupRecord> records) throws IOException {
+        writer.lock();
+        try {
+            var failed = attempt(() -> cleaner.appendOutsideReserve(records));
+            if (failed != null) {
+                throw failed;
+            }
+            cleaner.onChange();
+        } finally {
+            writer.unlock();
+        }
+    }
+
+    /// Whether [#recordEnd] has anything to do.
+    public boolean hasUnrecordedEnd() {
+        return record.isBehind(end());
+    }
+
+    /// Records how far the log has been written. Call it periodically, on any thread that may block
+    /// on the disk.
+    public void recordEnd() {
+        try {
+            record.advance(end());
+        } catch (IOException failed) {
+            LOG.debug("could not record the end of the shared log: {}", failed.getMessage());
+        }
+    }
+
+    private EntryId end() {
+        return new EntryId(Journal.TERM, journal.lastSequence());
     }
 
     /// Performs all queued requests and calls their completions, then does one step of cleaning.
@@ -405,11 +451,19 @@ public final class SharedLog implements AutoCloseable {
     }
 
     /// Fails the queued requests, and closes the files. Close the groups' logs first.
+    ///
+    /// It repeats the state of every group, so that none is in doubt if an earlier record is
+    /// corrupted while the host is down.
     @Override
     public void close() throws IOException {
         writer.lock();
         try {
+            if (journal.lastSequence() > openedAt) {
+                attempt(() -> cleaner.appendOutsideReserve(journal.states()));
+            }
             if (failure == null) {
+                recordEnd();
+                recordEnd(); // Syncs, since nothing is new.
                 failure = new IOException("the shared log is closed");
             }
         } finally {

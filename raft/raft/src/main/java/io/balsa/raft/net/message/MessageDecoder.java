@@ -123,6 +123,7 @@ public final class MessageDecoder {
             }
             case VERSION_CHECK ->
                     new PeerMessage.VersionCheck(envelope.getVersionCheck().getResponse());
+            case REPAIR -> new PeerMessage.Repair(RepairCodec.decode(envelope.getRepair()));
             case WAKE -> new PeerMessage.Wake();
             case RESIGN -> new PeerMessage.Resign();
             case APPLICATION ->
@@ -329,8 +330,7 @@ public final class MessageDecoder {
         return new PeerMessage.ProposalRejected(rejected.getProposal(), reason);
     }
 
-    private static PeerMessage snapshotOffer(Wire.SnapshotOffer offer) throws MalformedFrame {
-        var id = snapshotId(offer.getId());
+    static SnapshotMetadata metadata(Wire.SnapshotOffer offer) throws MalformedFrame {
         var membership =
                 new MembershipEntry(
                         entryId(offer.getMembershipEntry()),
@@ -339,6 +339,11 @@ public final class MessageDecoder {
                 offer.getCharter().isEmpty()
                         ? Charter.NONE
                         : CharterFormat.decode(offer.getCharter().asReadOnlyByteBuffer());
+        return new SnapshotMetadata(entryId(offer.getId().getLast()), membership, charter);
+    }
+
+    private static PeerMessage snapshotOffer(Wire.SnapshotOffer offer) throws MalformedFrame {
+        var id = snapshotId(offer.getId());
         var manifest = offer.getManifest();
         require(
                 manifest.getName().length() <= StateFiles.NAME_BYTES_MAX,
@@ -346,7 +351,7 @@ public final class MessageDecoder {
         return new PeerMessage.SnapshotOffer(
                 term(offer.getTerm()),
                 id,
-                new SnapshotMetadata(id.last(), membership, charter),
+                metadata(offer),
                 offer.hasManifest()
                         ? new StateFiles.File(
                                 manifest.getName(), nonNegative(manifest.getBytes(), "bytes"))
@@ -374,7 +379,7 @@ public final class MessageDecoder {
                 block.hasContentBytes() ? payloads.take(block.getContentBytes()) : null);
     }
 
-    private static SnapshotId snapshotId(Wire.SnapshotId id) throws MalformedFrame {
+    static SnapshotId snapshotId(Wire.SnapshotId id) throws MalformedFrame {
         return new SnapshotId(
                 nonNegative(id.getAfter(), "after"),
                 entryId(id.getLast()),

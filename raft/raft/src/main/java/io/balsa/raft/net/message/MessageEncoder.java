@@ -7,6 +7,7 @@ import io.balsa.raft.core.Message;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Readiness;
 import io.balsa.raft.core.Rejection;
+import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.CharterFormat;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.snapshot.SnapshotId;
@@ -76,6 +77,7 @@ public final class MessageEncoder {
             case PeerMessage.Resign unused -> envelope.setResign(Wire.Resign.getDefaultInstance());
             case PeerMessage.VersionCheck(var isResponse) ->
                     envelope.getVersionCheckBuilder().setResponse(isResponse);
+            case PeerMessage.Repair(var repair) -> envelope.setRepair(RepairCodec.encode(repair));
             case PeerMessage.Labelled(var label, var body) -> {
                 envelope.setIdentity(label.identity()).setLibraryVersion(label.libraryVersion());
                 add(envelope.setApplicationVersion(label.applicationVersion()), body);
@@ -297,20 +299,26 @@ public final class MessageEncoder {
         return rejected;
     }
 
-    private static Wire.SnapshotOffer.Builder wire(PeerMessage.SnapshotOffer offer) {
-        var membership = offer.metadata().membership();
+    /// The part of an offer that describes its snapshot.
+    static Wire.SnapshotOffer.Builder wire(SnapshotId id, SnapshotMetadata metadata) {
+        var membership = metadata.membership();
         var wire =
                 Wire.SnapshotOffer.newBuilder()
-                        .setTerm(offer.term())
-                        .setId(wire(offer.id()))
+                        .setId(wire(id))
                         .setMembershipEntry(wire(membership.id()))
                         .setMembership(
                                 ByteString.copyFrom(
-                                        MembershipFormat.encode(membership.membership())))
+                                        MembershipFormat.encode(membership.membership())));
+        return metadata.charter().equals(Charter.NONE)
+                ? wire
+                : wire.setCharter(ByteString.copyFrom(CharterFormat.encode(metadata.charter())));
+    }
+
+    private static Wire.SnapshotOffer.Builder wire(PeerMessage.SnapshotOffer offer) {
+        var wire =
+                wire(offer.id(), offer.metadata())
+                        .setTerm(offer.term())
                         .setBlockBytesMax(offer.blockBytesMax());
-        if (!offer.metadata().charter().equals(Charter.NONE)) {
-            wire.setCharter(ByteString.copyFrom(CharterFormat.encode(offer.metadata().charter())));
-        }
         var manifest = offer.manifest();
         if (manifest != null) {
             wire.getManifestBuilder().setName(manifest.name()).setBytes(manifest.bytes());

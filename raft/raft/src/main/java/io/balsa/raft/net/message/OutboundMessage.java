@@ -32,6 +32,7 @@ public record OutboundMessage(GroupId group, PeerMessage message, long bytes) {
             case PeerMessage.Proposal proposal ->
                     bytes += PAYLOAD_BYTES * proposal.count() + proposal.commandBytes();
             case PeerMessage.Transfer transfer -> bytes += PAYLOAD_BYTES + transfer.bytes();
+            case PeerMessage.Repair repair -> bytes += repair.bytes();
             case PeerMessage.Application own -> bytes += own.bytes();
             case PeerMessage.Labelled labelled ->
                     bytes = LABEL_BYTES + of(group, labelled.body()).bytes();

@@ -44,6 +44,7 @@ public enum TrafficKind {
             case PeerMessage.ChangeRequest unused -> REPLICATION;
             case PeerMessage.ChangeResponse unused -> REPLICATION;
             case PeerMessage.AppliedDigest unused -> REPLICATION;
+            case PeerMessage.Repair unused -> SNAPSHOT;
             case PeerMessage.Transfer unused -> SNAPSHOT;
             case PeerMessage.Application unused -> LEADERSHIP;
             case PeerMessage.Activity unused -> LEADERSHIP;

@@ -548,6 +548,7 @@ final class EventLoop<R> {
             case PeerMessage.Routed unused -> {}
             case PeerMessage.Labelled unused -> {}
             case PeerMessage.VersionCheck unused -> {}
+            case PeerMessage.Repair unused -> {}
         }
     }
 

@@ -98,7 +98,7 @@ public final class RunningMember<R> {
         gate =
                 new VersionGate(
                         setup,
-                        StoredCharter.find(setup, restoredState.state(), restoredState.sizes(), 0));
+                        StoredCharter.find(setup, restoredState.state(), restoredState.sizes()));
         var transport = new LabelledTransport(setup, gate, this::onVersionCheck);
         var link = metrics.counting(transport.join(setup.group(), new MessageReceiver()));
         var snapshots =

@@ -18,7 +18,6 @@ import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.loop.Inbox.OperatorRequest;
 import io.balsa.raft.node.loop.RequestAdmission;
@@ -159,9 +158,9 @@ public final class Node<R> implements RaftMember<R> {
         return runningMember.divergedFrom();
     }
 
-    /// Whether the sender of `message` is known to belong to another group.
-    public boolean isForeign(PeerMessage message) {
-        return runningMember.gate().isForeign(PeerMessage.Label.of(message));
+    /// The identity of its group; [Charter#NO_IDENTITY] until it knows that.
+    public long identity() {
+        return runningMember.gate().charter().identity();
     }
 
     @Override
@@ -271,9 +270,12 @@ public final class Node<R> implements RaftMember<R> {
         return runningMember.released();
     }
 
-    /// What is closed after the member.
-    public OpenResources resources() {
-        return runningMember.resources();
+    /// Closes `resources` once the member has stopped, or now if it already has.
+    public void closeAfterwards(OpenResources resources) {
+        runningMember.resources().add(resources);
+        if (runningMember.termination().isDone()) {
+            resources.close();
+        }
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.balsa.raft.node.recovery;
 
 import io.balsa.raft.RaftState;
+import io.balsa.raft.log.RecordedCommit;
 import io.balsa.raft.log.repair.CommitRecord;
 import io.balsa.raft.log.repair.CommitRecord.Milestone;
 import io.balsa.raft.model.EntryId;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 ///
 /// Raft never truncates a committed entry. But a voter whose disk was rolled back can elect a
 /// leader that lacks one, and this member does not remember its commit index across a restart.
-public final class GuardedLog implements LogStore {
+public final class GuardedLog implements LogStore, RecordedCommit {
     private static final Logger LOG = LoggerFactory.getLogger(GuardedLog.class);
 
     public static final int TERM_STARTS_MAX = 32;
@@ -84,6 +85,11 @@ public final class GuardedLog implements LogStore {
                                 entry.term(),
                                 Math.min(entry.index(), termEnds.getOrDefault(entry.term(), 0L))))
                 .reduce(record.committed(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+    }
+
+    @Override
+    public long committedIndex() {
+        return record.committed().index();
     }
 
     public void follow(Supplier<RaftState> state) {

@@ -99,7 +99,7 @@ public final class LabelledTransport implements PeerTransport {
         @Override
         public void onMessage(MemberId from, PeerMessage message) {
             var sender = Label.of(message);
-            if (gate.isForeign(sender)) {
+            if (sender.isForeignTo(gate.charter().identity())) {
                 warn(
                         "member {} ignores member {} of another group with the same cluster name:"
                                 + " check the addresses, and name each deployment differently",

@@ -110,14 +110,6 @@ public final class VersionGate {
 
     // ---- What the others support ----
 
-    /// Whether the sender of this label is known to belong to another group.
-    public boolean isForeign(Label sender) {
-        var own = charter.identity();
-        return sender.identity() != own
-                && sender.identity() != Charter.NO_IDENTITY
-                && own != Charter.NO_IDENTITY;
-    }
-
     boolean isTooOld(Label sender) {
         return sender.libraryVersion() < charter.version();
     }

@@ -30,7 +30,7 @@ class LogLenderTest {
             var entry = new Entry(id, Entry.Kind.COMMAND, ByteBuffer.allocate(1));
             log.write(new LogWrite(null, 0, List.of(entry)));
         }
-        var lender = new LogLender(files, disk);
+        var lender = new LogLender(files);
         var snapshots = DiskSnapshots.inMemory();
         assertThat(lender.describe(id, snapshots).spans()).hasSize(1);
         disk.delete("0000000001.log");

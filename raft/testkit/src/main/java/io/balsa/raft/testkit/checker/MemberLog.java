@@ -85,6 +85,12 @@ public final class MemberLog {
         base = earlier;
     }
 
+    /// A repair has made the log on disk begin after `entry`.
+    public void beginAfter(EntryId entry) {
+        base = entry;
+        purged = entry;
+    }
+
     /// A snapshot that is ahead of the log replaces it at once.
     void start(RecoveredLog recovery, @Nullable SnapshotMetadata snapshot, GroupLogs groupLogs) {
         base = recovery.log().previous();
@@ -118,6 +124,12 @@ public final class MemberLog {
         commitKnown = 0;
         base = EntryId.NONE;
         purged = EntryId.NONE;
+    }
+
+    /// After corruption, it has found this log, of which nothing is checked.
+    void salvage(RecoveredLog found, GroupLogs groupLogs) {
+        lose(found.ballot());
+        start(found, null, groupLogs);
     }
 
     void take(List<Effect> effects, GroupLogs groupLogs, Consumer<EntryId> onDropped) {

@@ -76,6 +76,11 @@ public final class PropertyChecker {
         groupLogs.of(member).lose(ballot);
     }
 
+    /// A member's log was corrupt. It has kept what was intact, and need not have more.
+    public void onLogSalvaged(MemberId member, RecoveredLog found) {
+        groupLogs.of(member).salvage(found, groupLogs);
+    }
+
     public void onEvent(MemberId member, Event event) {
         notifyProperties(property -> property.onEvent(member, event));
     }

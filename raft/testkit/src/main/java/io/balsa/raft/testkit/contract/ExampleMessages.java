@@ -9,6 +9,8 @@ import io.balsa.raft.core.Readiness;
 import io.balsa.raft.core.Rejection;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.MembershipFormat;
+import io.balsa.raft.log.repair.Inventory;
+import io.balsa.raft.log.repair.LogRemains;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.EntryId;
@@ -18,6 +20,7 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.net.PeerMessage;
+import io.balsa.raft.net.RepairMessage;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.StateFiles;
 
@@ -151,6 +154,16 @@ public final class ExampleMessages {
                 new PeerMessage.Application(ByteBuffer.wrap(new byte[] {1, -2, 3})),
                 new PeerMessage.Quiesce(6, 1L << 40),
                 new PeerMessage.Wake(),
+                new PeerMessage.Repair(new RepairMessage.ReportRequest()),
+                new PeerMessage.Repair(
+                        new RepairMessage.Report(MemberId.of(2), new EntryId(5, 70), 60, null)),
+                new PeerMessage.Repair(
+                        new RepairMessage.Report(null, EntryId.NONE, 0, inventory())),
+                new PeerMessage.Repair(new RepairMessage.EntriesRequest(new EntryId(5, 70), 80)),
+                new PeerMessage.Repair(
+                        new RepairMessage.Entries(List.of(Entry.blank(new EntryId(5, 70), -3)))),
+                new PeerMessage.Repair(new RepairMessage.SnapshotBytesRequest(0)),
+                new PeerMessage.Repair(new RepairMessage.SnapshotBytes(1L << 40, bytes("its end"))),
                 new PeerMessage.VersionCheck(false),
                 new PeerMessage.VersionCheck(true),
                 new PeerMessage.Resign(),
@@ -180,11 +193,19 @@ public final class ExampleMessages {
                 new PeerMessage.Block(block, null));
     }
 
+    private static Inventory inventory() {
+        var metadata = offer(snapshot(), null).metadata();
+        return new Inventory(
+                List.of(new LogRemains.Span("", 5, 71, 80, 4)),
+                new Inventory.Snapshot(snapshot(), metadata));
+    }
+
     private static SnapshotId snapshot() {
         return new SnapshotId(new EntryId(5, 70), 1L << 40, 0xdeadbeef);
     }
 
-    private static PeerMessage offer(SnapshotId id, StateFiles.@Nullable File manifest) {
+    private static PeerMessage.SnapshotOffer offer(
+            SnapshotId id, StateFiles.@Nullable File manifest) {
         var addresses = new TreeMap<MemberId, String>();
         addresses.put(MemberId.of(1), "one:2380");
         var membership = new MembershipEntry(new EntryId(4, 66), Membership.ofVoters(addresses));

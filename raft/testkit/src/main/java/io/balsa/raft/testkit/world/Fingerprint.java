@@ -67,6 +67,8 @@ public final class Fingerprint {
             case PeerMessage.Application unused -> of((Record) message);
             case PeerMessage.Activity unused -> of((Record) message);
             case PeerMessage.VersionCheck unused -> of((Record) message);
+            case PeerMessage.Repair repair ->
+                    mix(repair.message().getClass().getSimpleName().hashCode(), repair.bytes());
             case PeerMessage.Echo unused -> of((Record) message);
             case PeerMessage.AppliedDigest unused -> of((Record) message);
             case PeerMessage.Labelled labelled -> of(labelled.body());

@@ -31,7 +31,7 @@ final class GroupAmongOthers implements LogStore {
     }
 
     static LogStore open(Disk disk, int segmentBytes) throws IOException {
-        return new GroupAmongOthers(SharedLog.open(disk, segmentBytes, false), segmentBytes / 3);
+        return new GroupAmongOthers(SharedLog.openIntact(disk, segmentBytes), segmentBytes / 3);
     }
 
     @Override

@@ -7,13 +7,15 @@ import static io.balsa.raft.testkit.contract.SnapshotWorkload.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.log.MembershipFormat;
+import io.balsa.raft.log.repair.CommitRecord;
 import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.log.repair.RecoveryRules;
 import io.balsa.raft.log.repair.SegmentFiles;
+import io.balsa.raft.log.repair.StoredMember;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
@@ -179,7 +181,8 @@ class MemberStoresTest {
         }
 
         for (var start = 0; start < 2; start++) {
-            MemberStores.openOrRepair(files(), disk, MemberId.of(1)).close();
+            files().keepUnrestored(disk);
+            MemberStores.openIntact(files(), disk).close();
 
             assertThat(disk.exists("0000000001.log.damaged-1")).isEqualTo(isKept);
             assertThat(disk.list()).noneMatch(name -> name.endsWith(".damaged"));
@@ -231,7 +234,7 @@ class MemberStoresTest {
 
     @ParameterizedTest
     @CsvSource({".log, true", ".log, false", ".snapshot, true", ".snapshot, false"})
-    void theLastStoredMembershipSaysWhetherItMayRepair(String suffix, boolean isAlone)
+    void theLastStoredMembershipSaysWhetherOthersMayHaveTheData(String suffix, boolean isAlone)
             throws IOException {
         try (var log = SegmentedLog.open(disk, SEGMENT_BYTES)) {
             var entries = List.of(voters(1, isAlone ? 3 : 1), voters(2, isAlone ? 1 : 3));
@@ -241,18 +244,19 @@ class MemberStoresTest {
         corrupt(suffix);
         var before = disk.list();
 
-        var failure =
-                catchThrowable(
-                        () -> MemberStores.openOrRepair(files(), disk, MemberId.of(1)).close());
+        var record = CommitRecord.inMemory();
+        var content = new StoredMember(files(), disk, record).inspect(false);
+        var rules =
+                new RecoveryRules(
+                        MemberId.of(1),
+                        content.membership().voters(),
+                        EntryId.NONE,
+                        true,
+                        requireNonNull(content.damage()));
 
-        if (isAlone) {
-            assertThat(failure)
-                    .isInstanceOfAny(CorruptLogException.class, CorruptSnapshotException.class);
-            assertThat(disk.list()).isEqualTo(before);
-        } else {
-            assertThat(failure).isNull();
-            assertThat(disk.list()).anyMatch(name -> name.endsWith(".damaged"));
-        }
+        assertThat(rules.decide(List.of()))
+                .isEqualTo(isAlone ? new RecoveryRules.Stop() : new RecoveryRules.Wait());
+        assertThat(disk.list()).isEqualTo(before);
     }
 
     private static Entry voters(int number, int count) {

@@ -3,9 +3,10 @@ package io.balsa.raft.testkit.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.log.CheckedLogStore;
+import io.balsa.raft.log.repair.CommitRecord;
 import io.balsa.raft.log.shared.SharedLog;
 import io.balsa.raft.model.Ballot;
-import io.balsa.raft.model.LogSlice;
+import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.spi.LogWrite;
@@ -58,7 +59,7 @@ class SharedLogFaultsTest {
 
         void untilThePowerFails() throws IOException {
             disk.limitCapacity(Long.MAX_VALUE);
-            var shared = SharedLog.open(disk, SEGMENT_BYTES, false);
+            var shared = SharedLog.openIntact(disk, SEGMENT_BYTES);
             for (var group : groups) {
                 group.recover(shared);
             }
@@ -80,17 +81,17 @@ class SharedLogFaultsTest {
 
         void withAFlippedBit() throws IOException {
             disk.limitCapacity(Long.MAX_VALUE);
-            try (var shared = SharedLog.open(disk, SEGMENT_BYTES, false)) {
+            try (var shared = SharedLog.openIntact(disk, SEGMENT_BYTES)) {
                 for (var group : groups) {
                     group.recover(shared);
                 }
             }
             disk.flipAnyBit();
-            try (var shared = SharedLog.open(disk, SEGMENT_BYTES, true)) {
+            try (var shared = SharedLog.open(disk, SEGMENT_BYTES, CommitRecord.inMemory())) {
                 var isReplaced = disk.list().stream().anyMatch(name -> name.endsWith(".damaged"));
                 for (var group : groups) {
                     if (isReplaced) {
-                        group.assertKnowsOfItsLoss(shared);
+                        group.assertKnowsOfAnyLoss(shared);
                     } else {
                         group.recover(shared);
                     }
@@ -160,18 +161,22 @@ class SharedLogFaultsTest {
                     failure -> rejected = failure instanceof DiskFullException ? write : null);
         }
 
-        /// A group whose records were all corrupt is like one on a new disk: unproven.
-        void assertKnowsOfItsLoss(SharedLog shared) throws IOException {
-            var recovery = shared.open(id).recovery();
+        /// A group whose records were all corrupt is like one on a new disk: unproven. A group that
+        /// counts has all that it had, or else knows where its log has ended.
+        void assertKnowsOfAnyLoss(SharedLog shared) throws IOException {
+            var files = shared.files(id);
             var expected = workload.expected();
-            var lost = recovery.ballot().lost();
-            assertThat(recovery.log()).isEqualTo(LogSlice.EMPTY);
-            assertThat(recovery.ballot().unproven()).isTrue();
-            if (lost != null && !lost.equals(Ballot.UNKNOWN)) {
-                assertThat(recovery.ballot())
-                        .isEqualTo(
-                                expected.ballot()
-                                        .withCorruption(expected.idAt(expected.lastIndex())));
+            if (files.lastEntry().equals(Ballot.UNKNOWN) || !shared.groups().contains((long) id)) {
+                return;
+            }
+            var last = expected.idAt(expected.lastIndex());
+            assertThat(files.lastEntry()).isEqualTo(last);
+            try {
+                recover(shared);
+            } catch (CorruptLogException damaged) {
+                files.replace();
+                assertThat(shared.open(id).recovery().ballot())
+                        .isEqualTo(expected.ballot().withCorruption(last));
             }
         }
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.balsa.raft.log.repair.CommitRecord;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.shared.SharedLog;
 import io.balsa.raft.model.Ballot;
@@ -34,15 +35,15 @@ class SharedLogTest {
 
     private final SimulatedDisk disk = new SimulatedDisk(new SplittableRandom(1));
     private final List<Optional<IOException>> results = new ArrayList<>();
-    private SharedLog shared = SharedLog.open(disk, SEGMENT_BYTES, false);
+    private SharedLog shared = SharedLog.open(disk, SEGMENT_BYTES, CommitRecord.inMemory());
     private boolean hasWork;
 
     SharedLogTest() throws IOException {}
 
-    private void restart(boolean isRepairing) throws IOException {
+    private void restart() throws IOException {
         disk.cutPower();
         disk.powerOn();
-        shared = SharedLog.open(disk, SEGMENT_BYTES, isRepairing);
+        shared = SharedLog.open(disk, SEGMENT_BYTES, CommitRecord.inMemory());
     }
 
     private LogStore.Completion noteResult() {
@@ -69,8 +70,12 @@ class SharedLogTest {
     }
 
     private void assertHolds(long group, List<Entry> entries) throws IOException {
+        assertHolds(group, VOTE, entries);
+    }
+
+    private void assertHolds(long group, Ballot ballot, List<Entry> entries) throws IOException {
         try (var store = shared.open(group)) {
-            assertThat(store.recovery().ballot()).isEqualTo(VOTE);
+            assertThat(store.recovery().ballot()).isEqualTo(ballot);
             assertThat(store.read(1, Long.MAX_VALUE, Long.MAX_VALUE)).isEqualTo(entries);
         }
     }
@@ -84,7 +89,7 @@ class SharedLogTest {
     @Test
     void writesTheBallotsAndEntriesOfAllGroupsWithOneFsync() throws IOException {
         shared.close();
-        shared = SharedLog.open(disk.directory("large"), 4 << 20, false);
+        shared = SharedLog.open(disk.directory("large"), 4 << 20, CommitRecord.inMemory());
         var writesBefore = disk.writes();
 
         for (var group = 1; group <= 10_000; group++) {
@@ -107,13 +112,13 @@ class SharedLogTest {
         assertThatThrownBy(() -> shared.open(9)).hasMessage("the log of group 9 is in use");
         shared.flush();
 
-        restart(false);
+        restart();
 
         assertThat(results).containsExactly(Optional.empty());
         assertThat(shared.groups()).containsExactly(-2L, 5L);
         assertThat(ballotOf(9)).isEqualTo(Ballot.NONE);
         var recent = append(9, 1);
-        restart(false);
+        restart();
         assertHolds(9, recent);
     }
 
@@ -142,7 +147,7 @@ class SharedLogTest {
             }
         }
 
-        restart(false);
+        restart();
 
         assertHolds(1, quiet);
         assertHolds(3, List.of());
@@ -170,7 +175,7 @@ class SharedLogTest {
 
             store.write(write);
         }
-        restart(false);
+        restart();
         assertHolds(1, quiet);
     }
 
@@ -209,7 +214,7 @@ class SharedLogTest {
             store.markUnusable("it has diverged");
         }
 
-        restart(true);
+        restart();
 
         assertThatThrownBy(() -> shared.open(1)).hasMessageContaining("it has diverged");
         assertThatThrownBy(shared.files(1)::replace).isInstanceOf(CorruptLogException.class);
@@ -227,7 +232,7 @@ class SharedLogTest {
         }
 
         MemberStores.open(shared.files(1), disk.directory("snapshots"), true).close();
-        restart(false);
+        restart();
 
         try (var store = shared.open(1)) {
             assertThat(store.recovery().log()).isEqualTo(LogSlice.EMPTY);
@@ -239,10 +244,10 @@ class SharedLogTest {
 
     @Test
     void salvagesWhatIsKnownOfEachGroupWhereverThePowerFailsDuringTheRepair() throws IOException {
-        append(1, 1);
+        var idle = append(1, 1);
         append(2, 30);
+        var later = append(3, 2);
         disk.flipBit("0000000001.log", 8 * 5_000);
-        assertThatThrownBy(() -> restart(false)).isInstanceOf(CorruptLogException.class);
         var restoreCorruptDisk = disk.copy();
 
         var isDone = false;
@@ -250,29 +255,59 @@ class SharedLogTest {
             disk.cutPower();
             restoreCorruptDisk.run();
             isDone = repairsWithin(operations);
-            restart(true);
+            restart();
 
-            assertThat(shared.groups()).containsExactly(1L, 2L);
-            assertThat(ballotOf(1)).isEqualTo(VOTE.withCorruption(Ballot.UNKNOWN));
-            assertThat(ballotOf(2)).isEqualTo(VOTE.withCorruption(new EntryId(1, 30)));
+            assertThat(shared.groups()).containsExactly(1L, 2L, 3L);
+            assertHolds(1, VOTE.withCorruption(Ballot.UNKNOWN), idle); // It may have voted.
+            assertThatThrownBy(() -> shared.open(2)).isInstanceOf(CorruptLogException.class);
+            assertThat(shared.files(2).lastEntry()).isEqualTo(new EntryId(1, 30));
+            assertHolds(3, later);
             assertThat(disk.list()).contains("0000000001.log.damaged");
         }
-        assertThat(ballotOf(3)).isEqualTo(Ballot.NONE);
         append(1, 1);
+        shared.files(2).replace();
         append(2, 30);
-        restart(true);
+        restart();
         assertThat(disk.list()).noneMatch(name -> name.contains(".damaged"));
+    }
+
+    @Test
+    void aQuietGroupIsNotInDoubtIfTheLogWasClosed() throws IOException {
+        var idle = append(1, 1);
+        append(2, 30);
+        shared.close();
+        disk.flipBit("0000000001.log", 8 * 5_000);
+
+        restart();
+
+        assertHolds(1, idle);
+    }
+
+    @Test
+    void noGroupTrustsALogThatIsShorterThanItsRecord() throws IOException {
+        var record = CommitRecord.inMemory();
+        var kept = append(1, 1);
+        var goBack = disk.copy();
+        shared = SharedLog.open(disk, SEGMENT_BYTES, record);
+        append(2, 1);
+        shared.recordEnd();
+        goBack.run();
+
+        shared = SharedLog.open(disk, SEGMENT_BYTES, record);
+
+        assertHolds(1, VOTE.withCorruption(Ballot.UNKNOWN), kept);
     }
 
     @Test
     void keepsACorruptJournalIfAGroupHasRecoveredWithoutItsEntries() throws IOException {
         append(1, 30);
         disk.flipBit("0000000001.log", 8 * 5_000);
-        restart(true);
+        restart();
+        shared.files(1).replace();
 
         append(1, 1);
-        restart(true);
-        restart(true);
+        restart();
+        restart();
 
         assertThat(disk.list()).contains("0000000001.log.damaged-1");
     }
@@ -282,22 +317,22 @@ class SharedLogTest {
     void keepsACorruptJournalThatShowsNothingOfAGroup() throws IOException {
         append(1, 30);
         disk.flipBit("0000000001.log", 8 * 5_000);
-        restart(true);
+        restart();
+        shared.files(1).replace();
 
         append(1, 30);
         append(2, 1);
-        restart(true);
+        restart();
 
         assertThat(disk.list()).contains("0000000001.log.damaged-1");
     }
 
     @Test
     void aSecondRepairKeepsBothJournals() throws IOException {
-        append(1, 1);
+        append(1, 30);
         for (var repair = 0; repair < 2; repair++) {
-            append(2, 30);
             disk.flipBit("0000000001.log", 8 * 5_000);
-            restart(true);
+            restart();
         }
 
         assertThat(disk.list()).contains("0000000001.log.damaged", "0000000001.log.damaged-1");
@@ -307,7 +342,8 @@ class SharedLogTest {
         disk.powerOn();
         disk.losePowerAfter(operations);
         try {
-            assertThat(SharedLog.open(disk, SEGMENT_BYTES, true).repairs()).isNotEmpty();
+            assertThat(SharedLog.open(disk, SEGMENT_BYTES, CommitRecord.inMemory()).repairs())
+                    .isNotEmpty();
             disk.cancelPowerFailure();
             return true;
         } catch (PowerFailure _) {
@@ -320,7 +356,7 @@ class SharedLogTest {
         append(1, 20);
         disk.delete("0000000002.log");
 
-        restart(true);
+        restart();
 
         assertThat(ballotOf(1).lost()).isEqualTo(Ballot.UNKNOWN);
     }

@@ -348,10 +348,7 @@ final class Attempt {
                         RepairMessages.ask(needed, identity.cluster(), tickets.own()),
                         survey -> {
                             Callable<LogRepair> accept =
-                                    () -> {
-                                        RepairMessages.accept(survey, needed, repair);
-                                        return repair;
-                                    };
+                                    () -> RepairMessages.accept(survey, needed, repair);
                             steps.run(() -> continueRepair(repairing, accept));
                         });
                 return;

@@ -150,18 +150,18 @@ final class RepairMessages {
     }
 
     /// Passes the response to an [#ask] on to the repair.
-    static void accept(Survey survey, LogRepair.Request needed, LogRepair repair)
+    static LogRepair accept(Survey survey, LogRepair.Request needed, LogRepair repair)
             throws IOException {
         if (survey.responses().isEmpty() || survey.responses().getFirst().getPayloadsCount() == 0) {
             throw new IOException(survey.describeProblems());
         }
         var payloads = survey.responses().getFirst().getPayloadsList();
-        switch (needed) {
+        return switch (needed) {
             case LogRepair.ForSnapshot _ ->
                     repair.acceptSnapshot(payloads.getFirst().getContent().asReadOnlyByteBuffer());
             case LogRepair.ForEntries(_, var first, _) ->
                     repair.acceptEntries(entries(first, payloads));
-        }
+        };
     }
 
     private static List<Entry> entries(EntryId first, List<JoinResponse.Payload> payloads)
