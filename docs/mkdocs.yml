@@ -119,6 +119,8 @@ nav:
   - Internals:
       - docs/internals/README.md
       - ARCHITECTURE.md
+      - docs/internals/packages.md
+      - docs/internals/threads.md
       - docs/internals/divergence.md
       - docs/internals/lease-reads.md
       - docs/internals/quiescence.md

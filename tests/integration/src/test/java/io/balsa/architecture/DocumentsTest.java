@@ -13,8 +13,9 @@ import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Checks that links in documents work, and that ARCHITECTURE.md lists every package.
+/// Checks that links in documents work, and that the map lists every package.
 class DocumentsTest {
+    private static final String PACKAGES = "docs/internals/packages.md";
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
     private static final Pattern EXTERNAL = Pattern.compile("[a-z]+:.*");
     private static final Pattern NAMED_TEST =
@@ -40,17 +41,17 @@ class DocumentsTest {
 
     @Test
     void theMapShowsEveryModule() {
-        var map = SourceTree.read(SourceTree.ROOT.resolve("ARCHITECTURE.md"));
+        var map = SourceTree.read(SourceTree.ROOT.resolve(PACKAGES));
 
         assertThat(SourceTree.modules())
                 .filteredOn(module -> !map.contains("`" + module + "`"))
                 .isEmpty();
     }
 
-    /// If this fails, add a row below the module's row in the map of ARCHITECTURE.md.
+    /// If this fails, add a row below the module's row in the map.
     @Test
     void theMapShowsThePackagesOfEachModule() {
-        var map = SourceTree.read(SourceTree.ROOT.resolve("ARCHITECTURE.md"));
+        var map = SourceTree.read(SourceTree.ROOT.resolve(PACKAGES));
         var packages =
                 SourceTree.withExtension("java").stream()
                         .map(SourceTree::name)

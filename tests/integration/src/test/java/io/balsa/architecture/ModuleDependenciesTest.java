@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 import java.util.List;
 
-/// Module dependencies follow the diagram in ARCHITECTURE.md.
+/// Module dependencies follow the diagram in docs/internals/packages.md.
 class ModuleDependenciesTest {
     static final List<MavenModule> MAP = MavenModule.MAP;
 

@@ -34,8 +34,7 @@ record ClientWrite(
     /// Completes when the write is durable on a quorum, and applied on this member.
     CompletableFuture<StoreResult> run() {
         // 1. Pin. What a write returns may be compacted as soon as it is applied. The pin also
-        // covers
-        //    the values that a transaction's dry run compares.
+        //    covers the values that a transaction's dry run compares.
         var pin = mayReturnValues() ? store.pin() : null;
         try {
             // 2. Encode the command, once for all attempts.
