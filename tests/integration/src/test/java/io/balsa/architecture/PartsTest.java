@@ -1,22 +1,38 @@
 package io.balsa.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 
+import io.balsa.raft.HostBuilder;
+import io.balsa.raft.HostStatus;
+import io.balsa.raft.RaftHost;
+import io.balsa.raft.RaftHostBuilder;
+import io.balsa.raft.RaftMemberBuilder;
+import io.balsa.raft.Snapshotting;
+import io.balsa.raft.StateDigest;
+import io.balsa.raft.StateMachines;
+import io.balsa.raft.StateView;
+import io.balsa.raft.spi.DiskFullException;
 import io.balsa.server.main.FeatureList;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The server's parts import only parts before them, and so do the packages of its kernel.
-class ServerPartsTest {
+/// Each part imports only parts before it, and so do the packages of the kernel. Documented classes
+/// keep their package, so a part is a set of classes.
+class PartsTest {
     private static final String ROOT = "io.balsa.server";
     private static final String FEATURES = ROOT + ".features";
 
@@ -46,8 +62,7 @@ class ServerPartsTest {
                     .map(name -> ROOT + ".kernel." + name + "..")
                     .toList();
 
-    /// A class belongs to the first of these packages that has it.
-    private static final List<String> PARTS =
+    private static final List<String> SERVER =
             Stream.of(
                             List.of("io.balsa.kv.store.."),
                             KERNEL,
@@ -62,19 +77,60 @@ class ServerPartsTest {
                     .flatMap(List::stream)
                     .toList();
 
+    private static final DescribedPredicate<JavaClass> BUILDERS =
+            belongToAnyOf(HostBuilder.class, RaftHostBuilder.class, RaftMemberBuilder.class);
+
+    private static final List<DescribedPredicate<JavaClass>> LIBRARY =
+            List.of(
+                    resideInAnyPackage("io.balsa.base..", "io.balsa.tls..")
+                            .or(belongToAnyOf(DiskFullException.class)),
+                    resideInAnyPackage("io.balsa.raft.core", "io.balsa.raft.model"),
+                    resideInAnyPackage("io.balsa.raft.spi")
+                            .or(
+                                    belongToAnyOf(
+                                            Snapshotting.class,
+                                            StateView.class,
+                                            StateDigest.class)),
+                    resideInAnyPackage("io.balsa.raft.log..", "io.balsa.raft.rocksdb"),
+                    resideInAnyPackage(
+                            "io.balsa.raft.net..",
+                            "io.balsa.raft.transport.v1",
+                            "io.balsa.raft.grpc",
+                            "io.balsa.raft.http"),
+                    resideInAnyPackage("io.balsa.raft", "io.balsa.raft.node..")
+                            .and(DescribedPredicate.not(BUILDERS.or(hostApi()))),
+                    resideInAnyPackage("io.balsa.raft.host..").or(hostApi()),
+                    BUILDERS.or(resideInAnyPackage("io.balsa.raft.micrometer")));
+
+    /// A class belongs to the first part that claims it.
+    private static final List<DescribedPredicate<JavaClass>> PARTS =
+            Stream.concat(LIBRARY.stream(), SERVER.stream().map(name -> resideInAnyPackage(name)))
+                    .toList();
+
+    /// By class name, because the rules look up every dependency of every class.
+    private final Map<String, Integer> parts = new HashMap<>();
+
+    private static DescribedPredicate<JavaClass> hostApi() {
+        return belongToAnyOf(RaftHost.class, HostStatus.class, StateMachines.class);
+    }
+
     @Test
     void noPartImportsALaterOne() {
-        assertThat(
-                        dependenciesFrom(PARTS)
-                                .filter(use ->
-                                        partOf(use.getTargetClass()) > partOf(use.getOriginClass()))
-                                .map(Dependency::getDescription))
-                .isEmpty();
+        var upwards =
+                Classes.BALSA.stream()
+                        .filter(type -> partOf(type) >= 0)
+                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                        .filter(use -> partOf(use.getTargetClass()) > partOf(use.getOriginClass()))
+                        .filter(use -> !isFactoryMethod(use))
+                        .map(Dependency::getDescription);
+
+        assertThat(upwards).isEmpty();
     }
 
     @Test
     void everyClassBelongsToAPart() {
-        assertThat(Classes.BALSA.that(resideInAnyPackage(ROOT + "..")))
+        assertThat(Classes.BALSA.that(resideInAnyPackage("io.balsa.raft..", ROOT + "..")))
+                .filteredOn(type -> !type.getPackageName().startsWith("io.balsa.raft.testkit"))
                 .filteredOn(type -> !type.getSimpleName().equals("package-info"))
                 .filteredOn(type -> partOf(type) < 0)
                 .isEmpty();
@@ -126,18 +182,22 @@ class ServerPartsTest {
                 .flatMap(type -> type.getDirectDependenciesFromSelf().stream());
     }
 
-    /// -1 for a class outside the server.
-    private static int partOf(JavaClass type) {
-        var name = type.getBaseComponentType().getPackageName() + ".";
-        for (var part = 0; part < PARTS.size(); part++) {
-            var wanted = PARTS.get(part);
-            if (wanted.endsWith("..")
-                    ? name.startsWith(wanted.replace("..", "."))
-                    : name.equals(wanted + ".")) {
-                return part;
-            }
-        }
-        return -1;
+    /// `RaftMember.of` and `RaftHost.of` return their builders.
+    private static boolean isFactoryMethod(Dependency use) {
+        return BUILDERS.test(use.getTargetClass())
+                && use.getDescription().matches("Method <[\\w.]+\\.of\\(.*");
+    }
+
+    /// -1 for a class outside the library and the server.
+    private int partOf(JavaClass type) {
+        var element = type.getBaseComponentType();
+        return parts.computeIfAbsent(
+                element.getName(),
+                _ ->
+                        IntStream.range(0, PARTS.size())
+                                .filter(part -> PARTS.get(part).test(element))
+                                .findFirst()
+                                .orElse(-1));
     }
 
     /// Empty for a class outside the features' directories.
