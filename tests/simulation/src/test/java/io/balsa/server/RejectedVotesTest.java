@@ -2,6 +2,7 @@ package io.balsa.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.core.Charter;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
@@ -31,13 +32,17 @@ class RejectedVotesTest {
         assertThat(earlier).isPositive();
         assertThat(rejected(server)).isZero();
         var request = new Message.RequestVote(earlier, EntryId.NONE, false);
+        var label = new PeerMessage.Label(Charter.NO_IDENTITY, Charter.VERSION, 0);
         var transport =
                 members.cluster()
                         .peers()
                         .transport(CANDIDATE, members.client().process().control());
         transport
                 .join(server.group(), new Mailbox())
-                .send(server.id(), new PeerMessage.Protocol(request, List.of()));
+                .send(
+                        server.id(),
+                        new PeerMessage.Labelled(
+                                label, new PeerMessage.Protocol(request, List.of())));
         members.advance(Duration.ofSeconds(1));
 
         assertThat(rejected(server)).isEqualTo(1);

@@ -30,7 +30,7 @@ record SnapshotHeader(
     private static final int SUM_OFFSET = 12;
 
     /// The version of a header in which a charter follows the membership.
-    private static final int CHARTER_VERSION = SnapshotFormat.VERSION + 1;
+    static final int CHARTER_VERSION = SnapshotFormat.VERSION + 1;
 
     /// Larger than any membership.
     private static final int BYTES_MAX = 64 << 20;

@@ -24,14 +24,15 @@ class SnapshotHeaderTest {
         var last = new EntryId(1, 1);
         var metadata = new SnapshotMetadata(last, new MembershipEntry(last, Membership.NONE));
         var header = SnapshotHeader.ofDraft(metadata, 0).encoded();
-        header.putInt(VERSION_OFFSET, SnapshotFormat.VERSION + 1).putInt(CHECKSUM_OFFSET, 0);
+        header.putInt(VERSION_OFFSET, SnapshotHeader.CHARTER_VERSION + 1)
+                .putInt(CHECKSUM_OFFSET, 0);
         header.putInt(CHECKSUM_OFFSET, SnapshotFormat.sum(header));
 
         try (var file = FileDisk.open(directory).create("snapshot", header.capacity())) {
             file.write(0, header);
             assertThatThrownBy(() -> SnapshotHeader.read(file))
                     .isExactlyInstanceOf(IOException.class)
-                    .hasMessageContaining("format version " + (SnapshotFormat.VERSION + 1));
+                    .hasMessageContaining("format version " + (SnapshotHeader.CHARTER_VERSION + 1));
         }
     }
 }
