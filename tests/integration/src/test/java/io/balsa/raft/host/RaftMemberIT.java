@@ -79,6 +79,17 @@ class RaftMemberIT {
         assertThat(words(1)).containsExactly("a", "b", "c", "d");
     }
 
+    /// The directory of the reserve does not exist until the log is large.
+    @Test
+    void measuresTheDiskOfItsDataDirectory() throws Exception {
+        start(1, FreePorts.members(1));
+        var space = member(1).diskSpace();
+
+        space.measure().join();
+
+        assertThat(space.freeBytes()).isBetween(1L, directory.toFile().getTotalSpace());
+    }
+
     @Test
     void authenticatedMembersRejectOthers() throws Exception {
         var initialMembers = FreePorts.members(3);

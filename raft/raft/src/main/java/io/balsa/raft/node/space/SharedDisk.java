@@ -79,7 +79,7 @@ public final class SharedDisk implements DiskSpace, AutoCloseable {
     private final List<DiskUser> users = new CopyOnWriteArrayList<>();
     private final Queue<CompletableFuture<Void>> measurements = new ConcurrentLinkedQueue<>();
 
-    /// Null until [#start], and for good if the disk is not watched.
+    /// Null until [#start], and always if the disk is not watched.
     private volatile @Nullable Watcher watcher;
 
     // What the accounts report.
