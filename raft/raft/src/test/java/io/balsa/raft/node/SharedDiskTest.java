@@ -6,7 +6,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.base.disk.MemoryDisk;
 import io.balsa.raft.node.space.SharedDisk;
-import io.balsa.raft.spi.DiskUser;
+import io.balsa.raft.spi.DiskSpace.DiskUser;
 
 import org.junit.jupiter.api.Test;
 

@@ -26,8 +26,8 @@ import io.balsa.raft.node.snapshot.InstallFailure;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
 import io.balsa.raft.node.version.VersionGate;
 import io.balsa.raft.spi.Entry;
-import io.balsa.raft.spi.Repairable;
-import io.balsa.raft.spi.StateUnavailableException;
+import io.balsa.raft.spi.StateFiles.Repairable;
+import io.balsa.raft.spi.StateFiles.StateUnavailableException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

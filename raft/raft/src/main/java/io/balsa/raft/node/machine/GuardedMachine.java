@@ -16,9 +16,9 @@ import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.Entry;
-import io.balsa.raft.spi.Repairable;
 import io.balsa.raft.spi.StateFiles;
-import io.balsa.raft.spi.StateUnavailableException;
+import io.balsa.raft.spi.StateFiles.Repairable;
+import io.balsa.raft.spi.StateFiles.StateUnavailableException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -12,7 +12,7 @@ import io.balsa.base.thread.Lane;
 import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.spi.DiskSpace;
-import io.balsa.raft.spi.DiskUser;
+import io.balsa.raft.spi.DiskSpace.DiskUser;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

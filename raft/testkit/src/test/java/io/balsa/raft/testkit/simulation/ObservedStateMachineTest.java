@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.machine.Machine;
-import io.balsa.raft.spi.StateUnavailableException;
+import io.balsa.raft.spi.StateFiles.StateUnavailableException;
 import io.balsa.raft.testkit.checker.GroupLogs;
 import io.balsa.raft.testkit.checker.PropertyChecker;
 import io.balsa.raft.testkit.checker.Violation;

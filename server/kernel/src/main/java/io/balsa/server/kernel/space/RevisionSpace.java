@@ -2,7 +2,7 @@ package io.balsa.server.kernel.space;
 
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.raft.spi.DiskSpace;
-import io.balsa.raft.spi.DiskUser;
+import io.balsa.raft.spi.DiskSpace.DiskUser;
 
 import java.util.ArrayList;
 import java.util.List;

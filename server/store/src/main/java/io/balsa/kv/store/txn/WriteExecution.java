@@ -19,7 +19,7 @@ import io.balsa.kv.store.model.StoreCounters.Counter;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.kv.store.mvcc.MvccStore;
 import io.balsa.kv.store.mvcc.WorkBudget;
-import io.balsa.raft.spi.StateUnavailableException;
+import io.balsa.raft.spi.StateFiles.StateUnavailableException;
 
 import org.jspecify.annotations.Nullable;
 
