@@ -12,7 +12,7 @@ import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
@@ -133,7 +133,8 @@ public final class RaftMemberBuilder<R> extends HostBuilder<RaftMemberBuilder<R>
             untilStarted.add(log);
         }
         var adapted =
-                Machine.of(machine, directory == null ? null : directory.subdirectory("machine"));
+                StateMachineAdapter.of(
+                        machine, directory == null ? null : directory.subdirectory("machine"));
         var threads =
                 executor == null
                         ? new ThreadRuntime("member-" + self)

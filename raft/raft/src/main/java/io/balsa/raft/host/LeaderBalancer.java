@@ -42,7 +42,7 @@ final class LeaderBalancer {
     private static final int GROUPS_NAMED_MAX = 10;
 
     private final HostSetup<?> setup;
-    private final Shared shared;
+    private final HostResources shared;
     private final Replicas<?> replicas;
     private final Timing timing;
     private final Lane lane;
@@ -57,7 +57,8 @@ final class LeaderBalancer {
 
     private long drainExpiry;
 
-    LeaderBalancer(HostSetup<?> setup, Shared shared, Replicas<?> replicas, long incarnation) {
+    LeaderBalancer(
+            HostSetup<?> setup, HostResources shared, Replicas<?> replicas, long incarnation) {
         quorums = new QuorumCheck(shared, replicas, incarnation);
         this.setup = setup;
         this.shared = shared;
@@ -134,7 +135,7 @@ final class LeaderBalancer {
                         ? lacking.stream()
                         : replicas.running().stream()
                                 .filter(replica -> replica.state().isLeader())
-                                .map(Replica::group);
+                                .map(HostedReplica::group);
         var problem =
                 leaders == 0
                         ? "is needed for the quorum of " + lacking.size()
@@ -197,12 +198,12 @@ final class LeaderBalancer {
             }
             var byQuiescence =
                     replicas.running().stream()
-                            .collect(Collectors.partitioningBy(Replica::isQuiescent));
+                            .collect(Collectors.partitioningBy(HostedReplica::isQuiescent));
             transfer(requireNonNull(byQuiescence.get(true))); // They have no writes to interrupt.
             transfer(requireNonNull(byQuiescence.get(false)));
         }
 
-        private void transfer(List<? extends Replica<?>> candidates) {
+        private void transfer(List<? extends HostedReplica<?>> candidates) {
             for (var replica : candidates) {
                 var target = transfers < TRANSFERS_PER_ROUND_MAX ? target(replica) : null;
                 if (target != null && replica.beginTransfer(now, 2 * timing.electionMaxNanos())) {
@@ -214,7 +215,7 @@ final class LeaderBalancer {
         }
 
         /// The voter that should lead instead; null if there is none, or this host does not lead.
-        private @Nullable MemberId target(Replica<?> replica) {
+        private @Nullable MemberId target(HostedReplica<?> replica) {
             var state = replica.state();
             return state.followers().entrySet().stream()
                     .filter(follower -> follower.getValue().progress().canLead())

@@ -34,7 +34,7 @@ final class QuorumCheck {
     private static final int PROBE_BYTES = 3 * Long.BYTES;
     private static final int PROBES_PER_MESSAGE_MAX = 1_024;
 
-    private final Shared shared;
+    private final HostResources shared;
     private final Replicas<?> replicas;
 
     // Guarded by this.
@@ -51,7 +51,7 @@ final class QuorumCheck {
     private record Probe(GroupId group, MemberId member, long index) {}
 
     /// @param firstRound differs from those before a restart
-    QuorumCheck(Shared shared, Replicas<?> replicas, long firstRound) {
+    QuorumCheck(HostResources shared, Replicas<?> replicas, long firstRound) {
         this.shared = shared;
         this.replicas = replicas;
         round = firstRound;

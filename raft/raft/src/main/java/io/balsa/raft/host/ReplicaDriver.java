@@ -21,8 +21,8 @@ public final class ReplicaDriver implements NodeDriver {
     /// The heap that an entry takes while it is in the log, apart from its payload.
     private static final long INDEX_BYTES_PER_ENTRY = 48;
 
-    private final Replica<?> replica;
-    private final Shared shared;
+    private final HostedReplica<?> replica;
+    private final HostResources shared;
     private final Budget.Account memory;
     private final Budget.Account logIndex;
     private final Budget.Account log;
@@ -35,7 +35,7 @@ public final class ReplicaDriver implements NodeDriver {
     private long chargedLogBytes;
     private long chargedMemoryBytes;
 
-    ReplicaDriver(Replica<?> replica, Shared shared) {
+    ReplicaDriver(HostedReplica<?> replica, HostResources shared) {
         this.replica = replica;
         this.shared = shared;
         var budgets = shared.budgets();

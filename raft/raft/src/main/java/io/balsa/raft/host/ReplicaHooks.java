@@ -26,7 +26,7 @@ import java.util.List;
 final class ReplicaHooks implements NodeDriver.Hooks {
     private final MemberId self;
     private final Timing timing;
-    private final Replica<?> replica;
+    private final HostedReplica<?> replica;
     private final ReplicaDriver driver;
     private final NodeDriver.Controls loop;
     private final Raft raft;
@@ -36,7 +36,7 @@ final class ReplicaHooks implements NodeDriver.Hooks {
     /// When to charge the memory again. Applying frees memory without waking the loop.
     private long chargeAt = Long.MAX_VALUE;
 
-    ReplicaHooks(RaftSetup<?> setup, Replica<?> replica, NodeDriver.Controls loop) {
+    ReplicaHooks(RaftSetup<?> setup, HostedReplica<?> replica, NodeDriver.Controls loop) {
         self = setup.member();
         timing = setup.timing();
         this.replica = replica;

@@ -40,7 +40,7 @@ final class ReplicaRepairs {
     private static final int MESSAGES_MAX = 1_024;
 
     private final HostSetup<?> setup;
-    private final Shared shared;
+    private final HostResources shared;
     private final SharedLog log;
     private final ControlLane control;
     private final BiConsumer<GroupId, @Nullable IOException> onEnd;
@@ -67,7 +67,7 @@ final class ReplicaRepairs {
     ///   will not be
     ReplicaRepairs(
             HostSetup<?> setup,
-            Shared shared,
+            HostResources shared,
             SharedLog log,
             ControlLane control,
             BiConsumer<GroupId, @Nullable IOException> onEnd) {

@@ -22,7 +22,7 @@ import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.net.PeerMessage;
-import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.node.metrics.RaftCounters;
 import io.balsa.raft.node.snapshot.SnapshotArchive;
 import io.balsa.raft.spi.CorruptLogException;
@@ -77,7 +77,7 @@ final class Replicas<R> {
     private static final Logger LOG = LoggerFactory.getLogger(RaftHost.class);
 
     private final HostSetup<R> setup;
-    private final Shared shared;
+    private final HostResources shared;
     private final SharedLog log;
     private final Tombstones tombstones;
     private final ControlLane control;
@@ -106,15 +106,16 @@ final class Replicas<R> {
     private final Map<Object, Consumer<RaftState>> listeners = new LinkedHashMap<>();
 
     private record Running<R>(
-            Replica<R> replica, StateMachine<R> machine, SnapshotStore snapshots) {}
+            HostedReplica<R> replica, StateMachine<R> machine, SnapshotStore snapshots) {}
 
     /// @param own as the application has made it
-    private record Opened<R>(StateMachine<R> own, Machine<R> machine, EntryId applied) {}
+    private record Opened<R>(
+            StateMachine<R> own, StateMachineAdapter<R> machine, EntryId applied) {}
 
     /// The first state and membership of a new group.
     record Seed(Path snapshot, Membership membership) {}
 
-    Replicas(HostSetup<R> setup, Shared shared, SharedLog log) throws IOException {
+    Replicas(HostSetup<R> setup, HostResources shared, SharedLog log) throws IOException {
         this.setup = setup;
         this.shared = shared;
         this.log = log;
@@ -145,12 +146,12 @@ final class Replicas<R> {
     // ---- On any thread ----
 
     /// Null if the group has no running replica here.
-    @Nullable Replica<R> running(GroupId group) {
+    @Nullable HostedReplica<R> running(GroupId group) {
         var found = running.get(group);
         return found == null ? null : found.replica();
     }
 
-    List<Replica<R>> running() {
+    List<HostedReplica<R>> running() {
         return running.values().stream().map(Running::replica).toList();
     }
 
@@ -239,7 +240,7 @@ final class Replicas<R> {
 
     /// The running replica of a new or existing group, after its repair if it is damaged. The wait
     /// for that does not hold up the group's other operations.
-    CompletableFuture<Replica<R>> create(GroupId group, @Nullable Seed seed) {
+    CompletableFuture<HostedReplica<R>> create(GroupId group, @Nullable Seed seed) {
         return createNow(group, seed)
                 .exceptionallyCompose(failure ->
                         Callbacks.unwrapped(failure) instanceof ReplicaRepairs.AwaitsRepair
@@ -249,7 +250,7 @@ final class Replicas<R> {
                                 : CompletableFuture.failedFuture(failure));
     }
 
-    private CompletableFuture<Replica<R>> createNow(GroupId group, @Nullable Seed seed) {
+    private CompletableFuture<HostedReplica<R>> createNow(GroupId group, @Nullable Seed seed) {
         return control.submit(
                 group,
                 () -> {
@@ -281,7 +282,7 @@ final class Replicas<R> {
                         overruled.add(group);
                         repairs.quarantine(group);
                     }
-                    return ensureRunning(group, null).thenApply(Replica::node);
+                    return ensureRunning(group, null).thenApply(HostedReplica::node);
                 });
     }
 
@@ -300,7 +301,7 @@ final class Replicas<R> {
                                 : finishDeletion(group));
     }
 
-    private void onRemoved(Replica<R> replica) {
+    private void onRemoved(HostedReplica<R> replica) {
         var group = replica.group();
         inBackground(
                 group,
@@ -354,7 +355,7 @@ final class Replicas<R> {
         return ensureRunning(routed.group(), null).thenAccept(replica -> replica.receive(routed));
     }
 
-    private CompletableFuture<Replica<R>> ensureRunning(GroupId group, @Nullable Seed seed) {
+    private CompletableFuture<HostedReplica<R>> ensureRunning(GroupId group, @Nullable Seed seed) {
         var replica = running(group);
         if (replica != null && replica.node().termination().isDone()) {
             onStopped(replica);
@@ -372,7 +373,7 @@ final class Replicas<R> {
     }
 
     /// If this fails, the group counts as stopped, unless it was to begin with a seed.
-    private CompletableFuture<Replica<R>> open(GroupId group, @Nullable Seed seed) {
+    private CompletableFuture<HostedReplica<R>> open(GroupId group, @Nullable Seed seed) {
         stopped.add(group);
         failures.remove(group);
         var opened = afterClose(group, "StateMachines.open", () -> openMachine(group, seed));
@@ -400,7 +401,7 @@ final class Replicas<R> {
         Callbacks.clearInterrupt();
         try {
             var machine =
-                    Machine.of(
+                    StateMachineAdapter.of(
                             own,
                             own instanceof Checkpointing
                                     ? disk.path(machineDirectory(group))
@@ -417,9 +418,10 @@ final class Replicas<R> {
         }
     }
 
-    private Replica<R> start(GroupId group, Opened<R> opened) throws IOException {
+    private HostedReplica<R> start(GroupId group, Opened<R> opened) throws IOException {
         opening.remove(group);
-        var replica = new Replica<R>(group, tombstones.memberOf(group), shared, this::onRemoved);
+        var replica =
+                new HostedReplica<R>(group, tombstones.memberOf(group), shared, this::onRemoved);
         var isOverruled = overruled.remove(group);
         MemberStores stores;
         try (var parts = new OpenResources()) {
@@ -482,7 +484,8 @@ final class Replicas<R> {
     }
 
     /// No leader would ever repair a sole voter.
-    private void checkMayStart(Replica<R> replica, MemberStores stores) throws CorruptLogException {
+    private void checkMayStart(HostedReplica<R> replica, MemberStores stores)
+            throws CorruptLogException {
         if (stores.log().recovery().ballot().repairing()
                 && stores.membership().voters().equals(Set.of(replica.member()))) {
             throw new CorruptLogException(
@@ -534,7 +537,7 @@ final class Replicas<R> {
     }
 
     /// Idempotent.
-    private void onStopped(Replica<R> replica) {
+    private void onStopped(HostedReplica<R> replica) {
         var group = replica.group();
         var entry = running.get(group);
         if (entry == null || !entry.replica().equals(replica)) {

@@ -71,7 +71,7 @@ public final class RunningHost<R> implements RaftHost<R> {
     private final SharedLog log;
     private final Lane logLane;
     private final Lane peersLane;
-    private final Shared shared;
+    private final HostResources shared;
     private final Replicas<R> replicas;
     private final LeaderBalancer balancer;
     private final SplittableRandom random;
@@ -96,7 +96,7 @@ public final class RunningHost<R> implements RaftHost<R> {
         logLane = environment.resources().add(runtime.lane("log", this::flush));
         peersLane = runtime.nonBlockingLane("peers", this::runPeers);
         var link = environment.transport().join(HOSTS, new MessageReceiver());
-        shared = Shared.of(setup, runtime, link, new Peers(setup, link, peersLane::wake));
+        shared = HostResources.of(setup, runtime, link, new Peers(setup, link, peersLane::wake));
         announced = shared.peers().liveness();
         replicas = new Replicas<>(setup, shared, log);
         balancer = new LeaderBalancer(setup, shared, replicas, incarnation);
@@ -149,7 +149,7 @@ public final class RunningHost<R> implements RaftHost<R> {
 
     @Override
     public Optional<RaftNode<R>> node(GroupId group) {
-        return Optional.ofNullable(replicas.running(group)).map(Replica::node);
+        return Optional.ofNullable(replicas.running(group)).map(HostedReplica::node);
     }
 
     @Override
@@ -176,7 +176,7 @@ public final class RunningHost<R> implements RaftHost<R> {
                                 .count(),
                 shared.leaders().get(),
                 (int) running.stream().filter(replica -> replica.state().leader() == null).count(),
-                (int) running.stream().filter(Replica::isQuiescent).count(),
+                (int) running.stream().filter(HostedReplica::isQuiescent).count(),
                 shared.budgets().memoryBytes(),
                 shared.budgets().logBytes(),
                 replicas.failures(),
@@ -278,7 +278,7 @@ public final class RunningHost<R> implements RaftHost<R> {
         return created;
     }
 
-    private CompletableFuture<RaftNode<R>> bootstrap(Replica<R> replica, Membership first) {
+    private CompletableFuture<RaftNode<R>> bootstrap(HostedReplica<R> replica, Membership first) {
         RaftNode<R> node = replica.node();
         var state = node.state();
         var initialVoters = replica.initialVoters();
@@ -387,7 +387,7 @@ public final class RunningHost<R> implements RaftHost<R> {
         if (shared.budgets().hasLongLogs()) {
             replicas.running().stream()
                     .filter(replica -> replica.driver().isLogLong())
-                    .forEach(Replica::wakeLoop);
+                    .forEach(HostedReplica::wakeLoop);
         }
     }
 
@@ -395,7 +395,7 @@ public final class RunningHost<R> implements RaftHost<R> {
     private void wakeReplicas() {
         var all = new ArrayList<>(replicas.running());
         Collections.shuffle(all, random);
-        all.forEach(Replica::wakeLoop);
+        all.forEach(HostedReplica::wakeLoop);
     }
 
     // ---- Shutdown ----

@@ -8,7 +8,7 @@ import io.balsa.raft.Snapshotting;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.testkit.history.Register.Action;
 import io.balsa.raft.testkit.history.Register.Result;
 import io.balsa.raft.testkit.simulation.RegisterMap;
@@ -64,12 +64,12 @@ class DivergenceFoundTest {
 
         @Override
         public StateView view() throws IOException {
-            return requireNonNull(Machine.of(store).view());
+            return requireNonNull(StateMachineAdapter.of(store).view());
         }
 
         @Override
         public void restore(InputStream in) throws IOException {
-            Machine.of(store).restore(in);
+            StateMachineAdapter.of(store).restore(in);
         }
     }
 

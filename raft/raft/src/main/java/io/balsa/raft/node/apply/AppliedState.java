@@ -13,7 +13,7 @@ import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.node.digest.EntriesDigest;
-import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
 import io.balsa.raft.node.version.VersionGate;
@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// The state machine and what it has applied: the last entry, the membership at that entry, and a
 /// digest of the entries. Confined to the apply lane, except for [#index].
 final class AppliedState<R> {
-    private final Machine<R> machine;
+    private final StateMachineAdapter<R> machine;
     private final VersionGate gate;
     private final Observer observer;
 
@@ -46,7 +46,7 @@ final class AppliedState<R> {
 
     private MembershipEntry membership = new MembershipEntry(EntryId.NONE, Membership.NONE);
 
-    AppliedState(Machine<R> machine, VersionGate gate, Observer observer) {
+    AppliedState(StateMachineAdapter<R> machine, VersionGate gate, Observer observer) {
         this.gate = gate;
         this.machine = machine;
         this.observer = observer;
@@ -169,7 +169,7 @@ final class AppliedState<R> {
             add(entry);
             observer.onApplied(entry);
             return result;
-        } catch (Machine.Refusal refusal) {
+        } catch (StateMachineAdapter.Refusal refusal) {
             add(entry);
             throw refusal;
         }

@@ -19,8 +19,8 @@ import io.balsa.raft.node.MemberLogger;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.apply.PendingRequest.Command;
 import io.balsa.raft.node.digest.EntriesDigest;
-import io.balsa.raft.node.machine.Machine;
-import io.balsa.raft.node.machine.Machine.StorageFault;
+import io.balsa.raft.node.machine.StateMachineAdapter;
+import io.balsa.raft.node.machine.StateMachineAdapter.StorageFault;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.snapshot.InstallFailure;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
@@ -75,10 +75,10 @@ import java.util.function.LongConsumer;
 ///
 /// **Failures and crashes.** An exception from the state machine or a store stops the lane
 /// immediately, because the state may be inconsistent, and fails the member. An exception from a
-/// query fails only that read. After a [Machine.StorageFault], the lane instead rebuilds the state
-/// from the latest snapshot and the log. Until it is back where it was, it runs no read and takes
-/// no snapshot, so nobody sees the state go back. [ApplyPhase] has these states and their
-/// transitions.
+/// query fails only that read. After a [StateMachineAdapter.StorageFault], the lane instead
+/// rebuilds the state from the latest snapshot and the log. Until it is back where it was, it runs
+/// no read and takes no snapshot, so nobody sees the state go back. [ApplyPhase] has these states
+/// and their transitions.
 ///
 /// The lane persists nothing itself: after a crash, it resumes from the later of the latest
 /// snapshot and a durable state machine's last applied entry, and replays the log as the commit
@@ -104,7 +104,7 @@ public final class Applier<R> {
     private final Lane lane;
     private final LaneRuntime runtime;
     private final TimeSlice slice;
-    private final Machine<R> machine;
+    private final StateMachineAdapter<R> machine;
     private final MemberLogger log;
     private final Executor logReader;
     private final CommittedLog committedLog;
@@ -167,7 +167,7 @@ public final class Applier<R> {
         runtime = setup.environment().runtime();
         slice = new TimeSlice(runtime);
         lane = runtime.lane("apply", () -> direct.runExclusively(this::runAndNotify));
-        machine = Machine.of(setup.machine());
+        machine = StateMachineAdapter.of(setup.machine());
         log = setup.environment().logger(LOG);
         state = new AppliedState<>(machine, gate, setup.environment().observer());
         inDoubt = new CommandsInDoubt<>(committedLog, logReader, runtime::callBack);
@@ -695,7 +695,7 @@ public final class Applier<R> {
                 caller.complete(id, result);
                 Callbacks.clearInterrupt();
             }
-        } catch (Machine.Refusal refusal) {
+        } catch (StateMachineAdapter.Refusal refusal) {
             var caller = takeCaller(id);
             if (caller != null) {
                 caller.fail(refusal.reason());

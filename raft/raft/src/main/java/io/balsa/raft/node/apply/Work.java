@@ -3,7 +3,7 @@ package io.balsa.raft.node.apply;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.apply.PendingRequest.Command;
-import io.balsa.raft.node.machine.Machine.StorageFault;
+import io.balsa.raft.node.machine.StateMachineAdapter.StorageFault;
 import io.balsa.raft.spi.Entry;
 
 import org.jspecify.annotations.Nullable;

@@ -22,7 +22,7 @@ import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.ApplyMonitor;
 import io.balsa.raft.node.apply.FutureCompleter;
-import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.monitor.OperatorLog;
 import io.balsa.raft.node.monitor.RoundTrips;
@@ -154,7 +154,7 @@ final class EventLoop<R> {
                                 setup.timing(),
                                 setup.limits(),
                                 setup.options(),
-                                Machine.of(setup.machine()).runsAhead()),
+                                StateMachineAdapter.of(setup.machine()).runsAhead()),
                         restoredState.state(),
                         restoredState.sizes()::bytesAt,
                         setup.environment().random());

@@ -10,8 +10,8 @@ import io.balsa.raft.RequestOptions;
 import io.balsa.raft.node.apply.PendingRequest;
 import io.balsa.raft.node.apply.PendingRequest.Command;
 import io.balsa.raft.node.limit.QueueBudget;
-import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.machine.SessionHeader;
+import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.monitor.CounterRecorder;
 import io.balsa.raft.node.options.NodeLimits;
@@ -29,19 +29,19 @@ import java.util.function.Supplier;
 
 /// Checks proposals and reads against the limits, then passes them to the lanes.
 public final class RequestAdmission<R> {
-    private final RunningMember<R> runningMember;
+    private final NodeLifecycle<R> lifecycle;
     private final Inbox<R> inbox;
     private final NodeLimits limits;
-    private final Machine<R> machine;
+    private final StateMachineAdapter<R> machine;
     private final QueueBudget reads;
     private final CounterRecorder counterRecorder;
 
-    public RequestAdmission(RunningMember<R> runningMember) {
-        this.runningMember = runningMember;
-        inbox = runningMember.inbox();
-        machine = Machine.of(runningMember.setup().machine());
-        limits = runningMember.setup().nodeLimits();
-        counterRecorder = runningMember.metrics().counterRecorder();
+    public RequestAdmission(NodeLifecycle<R> lifecycle) {
+        this.lifecycle = lifecycle;
+        inbox = lifecycle.inbox();
+        machine = StateMachineAdapter.of(lifecycle.setup().machine());
+        limits = lifecycle.setup().nodeLimits();
+        counterRecorder = lifecycle.metrics().counterRecorder();
         var limit = new QueueBudget.Limit("pending reads", "readsMax", limits.readsMax());
         reads = new QueueBudget(limit, limit);
     }
@@ -68,8 +68,8 @@ public final class RequestAdmission<R> {
         var first = options.requestId().orElse(null);
         if (first != null) {
             var id = new RequestId(first.session(), first.serial() + position, first.seenIndex());
-            var shareBytes = runningMember.setup().environment().driver().shareBytes();
-            var version = runningMember.gate().charter().version();
+            var shareBytes = lifecycle.setup().environment().driver().shareBytes();
+            var version = lifecycle.gate().charter().version();
             var session = new SessionHeader(id, options.acknowledgedBelow(), shareBytes, version);
             return machine.envelope(given, session).asReadOnlyBuffer();
         }
@@ -143,7 +143,7 @@ public final class RequestAdmission<R> {
 
     /// Commands that belong together must fit into one message.
     private RaftException.@Nullable TooLarge tooLarge(List<ByteBuffer> commands) {
-        var message = runningMember.setup().limits();
+        var message = lifecycle.setup().limits();
         var count = commands.size();
         var bytes = 0L;
         for (var command : commands) {
@@ -182,7 +182,7 @@ public final class RequestAdmission<R> {
         switch (consistency) {
             case LOCAL -> {
                 counterRecorder.count(RaftCounter.READS_LOCAL);
-                runningMember.read(read);
+                lifecycle.read(read);
                 if (options.timeout().isPositive()) { // ApplyMonitor enforces the default timeout.
                     inbox.put(new Inbox.Item.ExpireLater<>(read));
                 }
@@ -211,7 +211,7 @@ public final class RequestAdmission<R> {
                 Consistency.LOCAL,
                 () -> {
                     var result = query.call();
-                    var state = runningMember.state();
+                    var state = lifecycle.state();
                     return new LocalRead<>(
                             result,
                             state.appliedIndex(),
@@ -237,7 +237,7 @@ public final class RequestAdmission<R> {
                 options.timeout().isZero()
                         ? limits.requestTimeoutNanos()
                         : Nanos.of(options.timeout());
-        return timeout == Long.MAX_VALUE ? timeout : Nanos.after(runningMember.now(), timeout);
+        return timeout == Long.MAX_VALUE ? timeout : Nanos.after(lifecycle.now(), timeout);
     }
 
     /// The future of a read, which returns its place in the budget before its callbacks run. A

@@ -30,17 +30,17 @@ public final class CheckedStateMachine<R> implements ForwardingMachine<R> {
     private final ConcurrentUseCheck lane =
             new ConcurrentUseCheck(CONTRACT, "one thread at a time applies, views and restores");
     private final AtomicReference<@Nullable CheckedView> openView = new AtomicReference<>();
-    private final Machine<R> machine;
+    private final StateMachineAdapter<R> machine;
     private final PayloadChecksum checksum = new PayloadChecksum();
     private EntryId last = EntryId.NONE;
 
     /// Wraps `machine`.
     public CheckedStateMachine(StateMachine<R> machine) {
-        this.machine = Machine.of(machine);
+        this.machine = StateMachineAdapter.of(machine);
     }
 
     @Override
-    public Machine<R> machine() {
+    public StateMachineAdapter<R> machine() {
         return machine;
     }
 

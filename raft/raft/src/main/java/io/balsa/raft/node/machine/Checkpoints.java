@@ -12,7 +12,7 @@ import io.balsa.base.disk.FileStatus;
 import io.balsa.raft.Checkpointing;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.machine.Machine.StorageFault;
+import io.balsa.raft.node.machine.StateMachineAdapter.StorageFault;
 import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.spi.StateFiles.File;
 

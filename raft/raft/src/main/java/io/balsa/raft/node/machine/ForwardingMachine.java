@@ -15,9 +15,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// A [Machine] that passes every call to another, unless a wrapper overrides it.
-public interface ForwardingMachine<R> extends Machine<R> {
-    Machine<R> machine();
+/// A [StateMachineAdapter] that passes every call to another, unless a wrapper overrides it.
+public interface ForwardingMachine<R> extends StateMachineAdapter<R> {
+    StateMachineAdapter<R> machine();
 
     @Override
     default R apply(EntryId id, ByteBuffer command) {

@@ -40,9 +40,10 @@ import java.util.function.Consumer;
 /// Calls an application's state machine through [Callbacks], and decides what each failure means.
 ///
 /// A method that changes the state leaves it unknown if it fails. So that is a
-/// [Machine.StorageFault] if the state machine says so, and otherwise stops the member. A method
-/// that only copies the state may fail and be repeated: its exceptions become [IOException]s.
-final class GuardedMachine<R> implements Machine<R> {
+/// [StateMachineAdapter.StorageFault] if the state machine says so, and otherwise stops the member.
+/// A method that only copies the state may fail and be repeated: its exceptions become
+/// [IOException]s.
+final class GuardedMachine<R> implements StateMachineAdapter<R> {
     private static final Logger LOG = LoggerFactory.getLogger(StateMachine.class);
 
     private final StateMachine<R> machine;

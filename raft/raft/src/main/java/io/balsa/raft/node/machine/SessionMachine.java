@@ -71,7 +71,7 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
     /// What a group gets, however many share its host.
     private static final int SHARE_BYTES_MIN = 16 << 10;
 
-    private final Machine<R> machine;
+    private final StateMachineAdapter<R> machine;
     private final ExactlyOnce<R> codec;
     private final long ownBytesMax;
     private SessionTable<UUID, Result> table = new SessionTable<>("", new Measure());
@@ -100,14 +100,14 @@ final class SessionMachine<R> implements ForwardingMachine<R> {
         }
     }
 
-    SessionMachine(Machine<R> machine, ExactlyOnce<R> codec) {
+    SessionMachine(StateMachineAdapter<R> machine, ExactlyOnce<R> codec) {
         this.machine = machine;
         this.codec = codec;
         ownBytesMax = Callbacks.call("sessionBytesMax", codec::sessionBytesMax);
     }
 
     @Override
-    public Machine<R> machine() {
+    public StateMachineAdapter<R> machine() {
         return machine;
     }
 

@@ -20,9 +20,9 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.loop.Inbox.OperatorRequest;
+import io.balsa.raft.node.loop.NodeLifecycle;
 import io.balsa.raft.node.loop.RequestAdmission;
-import io.balsa.raft.node.loop.RunningMember;
-import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.node.metrics.EntryStage;
 import io.balsa.raft.node.metrics.RaftCounters;
 import io.balsa.raft.spi.DiskSpace;
@@ -43,7 +43,7 @@ import java.util.function.Consumer;
 /// A running member: the implementation of `RaftNode` and of [RaftMember], with what only the
 /// server and the test kit need. All of them start it with [#start].
 public final class Node<R> implements RaftMember<R> {
-    private final RunningMember<R> runningMember;
+    private final NodeLifecycle<R> lifecycle;
     private final RequestAdmission<R> requests;
 
     private final NodeAwait await;
@@ -51,13 +51,13 @@ public final class Node<R> implements RaftMember<R> {
     private final NodeTrigger trigger;
     private final NodeSwitches switches;
 
-    private Node(RunningMember<R> runningMember) {
-        this.runningMember = runningMember;
-        requests = new RequestAdmission<>(runningMember);
-        await = new NodeAwait(runningMember, requests);
-        membership = new NodeMembership(runningMember, requests, await);
-        trigger = new NodeTrigger(runningMember);
-        switches = new NodeSwitches(runningMember);
+    private Node(NodeLifecycle<R> lifecycle) {
+        this.lifecycle = lifecycle;
+        requests = new RequestAdmission<>(lifecycle);
+        await = new NodeAwait(lifecycle, requests);
+        membership = new NodeMembership(lifecycle, requests, await);
+        trigger = new NodeTrigger(lifecycle);
+        switches = new NodeSwitches(lifecycle);
     }
 
     /// Starts a member. It accepts requests immediately, and serves them once it knows a leader.
@@ -65,23 +65,23 @@ public final class Node<R> implements RaftMember<R> {
     /// @throws java.io.UncheckedIOException if its log, snapshots and state machine are
     ///   inconsistent with each other, or the disk fails
     public static <R> Node<R> start(RaftSetup<R> setup) {
-        var machine = Machine.of(setup.machine());
+        var machine = StateMachineAdapter.of(setup.machine());
         return start(setup.withMachine(machine), machine.applied());
     }
 
     /// Starts a member without calling the application's code.
     ///
-    /// @param setup with a [Machine]
-    /// @param applied what that has returned from [Machine#applied]
+    /// @param setup with a [StateMachineAdapter]
+    /// @param applied what that has returned from [StateMachineAdapter#applied]
     public static <R> Node<R> start(RaftSetup<R> setup, EntryId applied) {
-        return new Node<>(RunningMember.start(setup, applied, true));
+        return new Node<>(NodeLifecycle.start(setup, applied, true));
     }
 
     /// Like [#start(RaftSetup)], but with [RuntimeSwitches#receive] off from the beginning.
     public static <R> Node<R> startWithoutReceiving(RaftSetup<R> setup) {
-        var machine = Machine.of(setup.machine());
+        var machine = StateMachineAdapter.of(setup.machine());
         return new Node<>(
-                RunningMember.start(setup.withMachine(machine), machine.applied(), false));
+                NodeLifecycle.start(setup.withMachine(machine), machine.applied(), false));
     }
 
     // ---- Requests ----
@@ -150,43 +150,43 @@ public final class Node<R> implements RaftMember<R> {
 
     @Override
     public RaftState state() {
-        return runningMember.state();
+        return lifecycle.state();
     }
 
     @Override
     public SortedSet<MemberId> divergedFrom() {
-        return runningMember.divergedFrom();
+        return lifecycle.divergedFrom();
     }
 
     /// The identity of its group; [Charter#NO_IDENTITY] until it knows that.
     public long identity() {
-        return runningMember.gate().charter().identity();
+        return lifecycle.gate().charter().identity();
     }
 
     @Override
     public DiskSpace diskSpace() {
-        return runningMember.setup().environment().driver().disk();
+        return lifecycle.setup().environment().driver().disk();
     }
 
     /// The counters of this member since its start.
     public RaftCounters counters() {
-        return runningMember.counters();
+        return lifecycle.counters();
     }
 
     /// The latency of each [EntryStage] while this member was the leader. Measured only while
     /// [RuntimeSwitches#stages] is on.
     public Map<EntryStage, Histogram> stages() {
-        return runningMember.stages();
+        return lifecycle.stages();
     }
 
     /// The memory of the entries that wait for the disk.
     public long unwrittenBytes() {
-        return runningMember.unwrittenBytes();
+        return lifecycle.unwrittenBytes();
     }
 
     /// The latency of log writes.
     public Histogram diskWrites() {
-        return runningMember.diskWrites();
+        return lifecycle.diskWrites();
     }
 
     @Override
@@ -196,12 +196,12 @@ public final class Node<R> implements RaftMember<R> {
 
     /// Like [#listen], but also after every change of the log's positions, which is expensive.
     public Subscription watch(Consumer<RaftState> listener) {
-        return runningMember.listeners().add(listener, true);
+        return lifecycle.listeners().add(listener, true);
     }
 
     @Override
     public Subscription listen(Consumer<RaftState> listener) {
-        return runningMember.listeners().add(listener, false);
+        return lifecycle.listeners().add(listener, false);
     }
 
     // ---- Administration ----
@@ -225,14 +225,13 @@ public final class Node<R> implements RaftMember<R> {
 
     @Override
     public CompletableFuture<Void> termination() {
-        return Callbacks.detach(
-                runningMember.termination(), runningMember.setup().environment().runtime());
+        return Callbacks.detach(lifecycle.termination(), lifecycle.setup().environment().runtime());
     }
 
     /// Completes with the cause as soon as the member fails. [#termination] completes only after
     /// shutdown has finished, which a hung disk can delay.
     public CompletableFuture<Throwable> failure() {
-        return runningMember.failure().copy();
+        return lifecycle.failure().copy();
     }
 
     @Override
@@ -261,39 +260,37 @@ public final class Node<R> implements RaftMember<R> {
 
     /// Begins to stop, without waiting.
     public void stop() {
-        runningMember.stop();
+        lifecycle.stop();
     }
 
     /// Completes when the state machine is no longer used. That is before [#termination], unless
     /// its code hangs.
     public CompletableFuture<Void> released() {
-        return runningMember.released();
+        return lifecycle.released();
     }
 
     /// Closes `resources` once the member has stopped, or now if it already has.
     public void closeAfterwards(OpenResources resources) {
-        runningMember.resources().add(resources);
-        if (runningMember.termination().isDone()) {
+        lifecycle.resources().add(resources);
+        if (lifecycle.termination().isDone()) {
             resources.close();
         }
     }
 
     @Override
     public void close() {
-        runningMember.close();
+        lifecycle.close();
     }
 
     /// The [RuntimeSwitches] of a [Node].
     public static final class NodeSwitches implements RuntimeSwitches {
-        private final RunningMember<?> runningMember;
+        private final NodeLifecycle<?> lifecycle;
         private final OperatorRequest order;
         private volatile Switches switches = Switches.ON;
 
-        NodeSwitches(RunningMember<?> runningMember) {
-            this.runningMember = runningMember;
-            order =
-                    new OperatorRequest(
-                            runningMember.inbox(), () -> new Event.SwitchesSet(switches));
+        NodeSwitches(NodeLifecycle<?> lifecycle) {
+            this.lifecycle = lifecycle;
+            order = new OperatorRequest(lifecycle.inbox(), () -> new Event.SwitchesSet(switches));
         }
 
         @Override
@@ -315,12 +312,12 @@ public final class Node<R> implements RaftMember<R> {
 
         @Override
         public void receive(boolean isOn) {
-            runningMember.receive(isOn);
+            lifecycle.receive(isOn);
         }
 
         @Override
         public void stages(boolean isOn) {
-            runningMember.measureStages(isOn);
+            lifecycle.measureStages(isOn);
         }
 
         private void set(Switches switches) {

@@ -12,8 +12,8 @@ import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.limit.QueueBudget;
+import io.balsa.raft.node.loop.NodeLifecycle;
 import io.balsa.raft.node.loop.RequestAdmission;
-import io.balsa.raft.node.loop.RunningMember;
 import io.balsa.raft.node.read.StatePublisher;
 
 import org.jspecify.annotations.Nullable;
@@ -29,12 +29,12 @@ public final class NodeAwait implements Await {
     /// High enough for any application, low enough to check all waits in every loop iteration.
     public static final int WAITING_MAX = 4_096;
 
-    private final RunningMember<?> runningMember;
+    private final NodeLifecycle<?> lifecycle;
     private final RequestAdmission<?> requests;
     private final QueueBudget waiting;
 
-    NodeAwait(RunningMember<?> runningMember, RequestAdmission<?> requests) {
-        this.runningMember = runningMember;
+    NodeAwait(NodeLifecycle<?> lifecycle, RequestAdmission<?> requests) {
+        this.lifecycle = lifecycle;
         this.requests = requests;
         var limit =
                 new QueueBudget.Limit(
@@ -126,11 +126,11 @@ public final class NodeAwait implements Await {
     public CompletableFuture<RaftState> recovered(Duration timeout) {
         return new ReadBarrier(
                         this,
-                        runningMember.setup(),
+                        lifecycle.setup(),
                         timeoutNanos ->
                                 requests.read(
                                         Consistency.LINEARIZABLE,
-                                        runningMember::state,
+                                        lifecycle::state,
                                         RequestOptions.DEFAULT.withTimeout(timeoutNanos),
                                         null))
                 .begin(timeout);
@@ -150,8 +150,8 @@ public final class NodeAwait implements Await {
             Predicate<RaftState> condition,
             Duration timeout,
             CompletableFuture<RaftState> future) {
-        var state = runningMember.state();
-        var runtime = runningMember.setup().environment().runtime();
+        var state = lifecycle.state();
+        var runtime = lifecycle.setup().environment().runtime();
         var unused =
                 Callbacks.callAside(runtime::execute, "a condition", () -> condition.test(state))
                         .whenComplete((isMet, thrown) -> {
@@ -161,7 +161,7 @@ public final class NodeAwait implements Await {
                                 future.complete(state);
                             } else if (!future.isDone()) {
                                 var changed = new CompletableFuture<RaftState>();
-                                runningMember.awaitState(
+                                lifecycle.awaitState(
                                         what,
                                         next ->
                                                 future.isDone()
@@ -187,7 +187,7 @@ public final class NodeAwait implements Await {
             return future;
         }
         var unused = future.whenComplete((result, thrown) -> waiting.remove(1, 0));
-        runningMember.awaitState(what, condition, timeoutNanos, future);
+        lifecycle.awaitState(what, condition, timeoutNanos, future);
         return future;
     }
 

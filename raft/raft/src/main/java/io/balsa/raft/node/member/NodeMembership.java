@@ -17,8 +17,8 @@ import io.balsa.raft.model.Role;
 import io.balsa.raft.net.PeerMessage.GroupChange;
 import io.balsa.raft.node.loop.CatchUpWait;
 import io.balsa.raft.node.loop.Inbox;
+import io.balsa.raft.node.loop.NodeLifecycle;
 import io.balsa.raft.node.loop.RequestAdmission;
-import io.balsa.raft.node.loop.RunningMember;
 
 import org.jspecify.annotations.Nullable;
 
@@ -38,13 +38,13 @@ public final class NodeMembership implements GroupMembership {
     /// The wait ends when the write completes or the member stops.
     private static final Duration NO_TIMEOUT = Duration.ofSeconds(Long.MAX_VALUE);
 
-    private final RunningMember<?> runningMember;
+    private final NodeLifecycle<?> lifecycle;
     private final RequestAdmission<?> requests;
     private final NodeAwait await;
 
-    NodeMembership(RunningMember<?> runningMember, RequestAdmission<?> requests, NodeAwait await) {
+    NodeMembership(NodeLifecycle<?> lifecycle, RequestAdmission<?> requests, NodeAwait await) {
         this.requests = requests;
-        this.runningMember = runningMember;
+        this.lifecycle = lifecycle;
         this.await = await;
     }
 
@@ -52,7 +52,7 @@ public final class NodeMembership implements GroupMembership {
     public CompletableFuture<RaftState> bootstrap(Membership first) {
         MembershipFormat.checkAddresses(first.addresses());
         var begun = new CompletableFuture<Void>();
-        var limit = runningMember.inbox().offer(new Inbox.Item.CreateGroup<>(first, begun));
+        var limit = lifecycle.inbox().offer(new Inbox.Item.CreateGroup<>(first, begun));
         if (limit != null) {
             begun.completeExceptionally(limit.exceeded());
         }
@@ -82,9 +82,7 @@ public final class NodeMembership implements GroupMembership {
     private CompletableFuture<MembershipEntry> request(GroupChange what, boolean isForwarded) {
         var future = new CompletableFuture<MembershipEntry>();
         var limit =
-                runningMember
-                        .inbox()
-                        .offer(new Inbox.Item.ChangeGroup<>(what, isForwarded, future));
+                lifecycle.inbox().offer(new Inbox.Item.ChangeGroup<>(what, isForwarded, future));
         if (limit != null) {
             future.completeExceptionally(limit.exceeded());
         }
@@ -102,7 +100,7 @@ public final class NodeMembership implements GroupMembership {
     @Override
     public CompletableFuture<MembershipEntry> remove(MemberId member) {
         var members = new TreeSet<>(Set.of(member));
-        if (runningMember.state().membership().retired().contains(member)) {
+        if (lifecycle.state().membership().retired().contains(member)) {
             return change(new MembershipChange.RemoveVoters(members, false)); // Changes nothing.
         }
         return change(
@@ -121,7 +119,7 @@ public final class NodeMembership implements GroupMembership {
     public CompletableFuture<RaftState> awaitCaughtUp(
             MemberId member, long lagEntriesMax, Duration timeout) {
         var wait = new CatchUpWait(member, lagEntriesMax);
-        var state = runningMember.state();
+        var state = lifecycle.state();
         return state.role() instanceof Role.Leader || state.leader() == null
                 ? await.onLoop(wait.toString(), wait::isFinished, timeout)
                 : awaitViaLeader(new GroupChange.CatchUp(member, lagEntriesMax), wait, timeout);
@@ -137,7 +135,7 @@ public final class NodeMembership implements GroupMembership {
                                 future.completeExceptionally(late);
                             }
                         });
-        return future.thenApply(ignored -> runningMember.state());
+        return future.thenApply(ignored -> lifecycle.state());
     }
 
     /// The read finds the members that have joined before this call. A removal that is not
@@ -147,7 +145,7 @@ public final class NodeMembership implements GroupMembership {
         var found =
                 requests.read(
                                 Consistency.LINEARIZABLE,
-                                runningMember::state,
+                                lifecycle::state,
                                 RequestOptions.DEFAULT,
                                 null)
                         .thenCompose(state -> {
@@ -155,15 +153,15 @@ public final class NodeMembership implements GroupMembership {
                             members.addAll(state.committed().membership().members());
                             return membersBelow(version, members);
                         });
-        return Callbacks.detach(found, runningMember.setup().environment().runtime());
+        return Callbacks.detach(found, lifecycle.setup().environment().runtime());
     }
 
     private CompletableFuture<SortedSet<MemberId>> membersBelow(
             int version, SortedSet<MemberId> members) {
-        var gate = runningMember.gate();
-        var since = runningMember.now();
-        runningMember.checkVersions(members);
-        var timeout = Duration.ofNanos(runningMember.setup().timing().electionMinNanos());
+        var gate = lifecycle.gate();
+        var since = lifecycle.now();
+        lifecycle.checkVersions(members);
+        var timeout = Duration.ofNanos(lifecycle.setup().timing().electionMinNanos());
         return await.onLoop(
                         "the versions of all members",
                         state -> gate.hasHeardFrom(members, since),
@@ -231,7 +229,7 @@ public final class NodeMembership implements GroupMembership {
 
     private CompletableFuture<Void> decideTrust(LongFunction<Event> event) {
         var future = new CompletableFuture<Void>();
-        var limit = runningMember.inbox().offer(new Inbox.Item.TrustDecision<>(event, future));
+        var limit = lifecycle.inbox().offer(new Inbox.Item.TrustDecision<>(event, future));
         if (limit != null) {
             future.completeExceptionally(limit.exceeded());
         }

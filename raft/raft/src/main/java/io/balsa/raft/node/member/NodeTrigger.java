@@ -7,7 +7,7 @@ import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.node.loop.Inbox.OperatorRequest;
-import io.balsa.raft.node.loop.RunningMember;
+import io.balsa.raft.node.loop.NodeLifecycle;
 import io.balsa.raft.spi.StateFiles;
 
 import java.nio.ByteBuffer;
@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// The [Trigger] of a [Node]. The server also uses it to repair a member.
 public final class NodeTrigger implements Trigger {
-    private final RunningMember<?> runningMember;
+    private final NodeLifecycle<?> lifecycle;
     private final OperatorRequest election;
     private final OperatorRequest electionWithPreVote;
     private final OperatorRequest heartbeat;
@@ -26,19 +26,17 @@ public final class NodeTrigger implements Trigger {
     private volatile EntryId required = EntryId.NONE;
     private final AtomicLong purgeThrough = new AtomicLong();
 
-    NodeTrigger(RunningMember<?> runningMember) {
-        this.runningMember = runningMember;
-        election =
-                new OperatorRequest(
-                        runningMember.inbox(), () -> new Event.ElectionRequested(false));
+    NodeTrigger(NodeLifecycle<?> lifecycle) {
+        this.lifecycle = lifecycle;
+        election = new OperatorRequest(lifecycle.inbox(), () -> new Event.ElectionRequested(false));
         electionWithPreVote =
-                new OperatorRequest(runningMember.inbox(), () -> new Event.ElectionRequested(true));
-        heartbeat = new OperatorRequest(runningMember.inbox(), Event.HeartbeatRequested::new);
+                new OperatorRequest(lifecycle.inbox(), () -> new Event.ElectionRequested(true));
+        heartbeat = new OperatorRequest(lifecycle.inbox(), Event.HeartbeatRequested::new);
         requirement =
-                new OperatorRequest(runningMember.inbox(), () -> new Event.EntryRequired(required));
+                new OperatorRequest(lifecycle.inbox(), () -> new Event.EntryRequired(required));
         purge =
                 new OperatorRequest(
-                        runningMember.inbox(),
+                        lifecycle.inbox(),
                         () -> new Event.PurgeRequested(purgeThrough.getAndSet(0)));
     }
 
@@ -62,8 +60,7 @@ public final class NodeTrigger implements Trigger {
     /// Tells a member that has restarted which of its entries are committed. It then applies those
     /// before a snapshot replaces them.
     public void recallCommit(EntryId committed) {
-        new OperatorRequest(runningMember.inbox(), () -> new Event.CommitRecalled(committed))
-                .submit();
+        new OperatorRequest(lifecycle.inbox(), () -> new Event.CommitRecalled(committed)).submit();
     }
 
     @Override
@@ -74,14 +71,13 @@ public final class NodeTrigger implements Trigger {
     @Override
     public CompletableFuture<EntryId> snapshot() {
         return Callbacks.detach(
-                runningMember.takeSnapshot(), runningMember.setup().environment().runtime());
+                lifecycle.takeSnapshot(), lifecycle.setup().environment().runtime());
     }
 
     @Override
     public CompletableFuture<EntryId> exportSnapshot(Path archive) {
         return Callbacks.detach(
-                runningMember.exportSnapshot(archive),
-                runningMember.setup().environment().runtime());
+                lifecycle.exportSnapshot(archive), lifecycle.setup().environment().runtime());
     }
 
     /// Reads a part of another member's state file ([StateFiles#read]), to repair this member's.
@@ -98,15 +94,14 @@ public final class NodeTrigger implements Trigger {
             throw new IllegalArgumentException(
                     "the block is too large: %,d bytes".formatted(bytes));
         }
-        return runningMember.readFile(
-                from, new PeerMessage.BlockRequest(file, position, bytes, false));
+        return lifecycle.readFile(from, new PeerMessage.BlockRequest(file, position, bytes, false));
     }
 
     /// Makes a follower request its leader's latest snapshot, although it has the log. It restores
     /// that snapshot if it is beyond its log, or if it is stuck at an earlier entry
     /// (`StateUnavailableException`).
     public void fetchSnapshot() {
-        runningMember.fetchSnapshot(false);
+        lifecycle.fetchSnapshot(false);
     }
 
     @Override

@@ -12,7 +12,7 @@ import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotDraft;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.Observer.SnapshotSave;
 import io.balsa.raft.node.options.NodeLimits;
@@ -130,7 +130,7 @@ public final class SnapshotBuilder {
 
     /// If a snapshot is due, takes a view of `machine`, which has applied everything up to
     /// `metadata`.
-    public void consider(Machine<?> machine, SnapshotMetadata metadata) {
+    public void consider(StateMachineAdapter<?> machine, SnapshotMetadata metadata) {
         try {
             takeViewIfDue(machine, metadata);
         } catch (IOException failure) {
@@ -139,7 +139,8 @@ public final class SnapshotBuilder {
         }
     }
 
-    private void takeViewIfDue(Machine<?> machine, SnapshotMetadata metadata) throws IOException {
+    private void takeViewIfDue(StateMachineAdapter<?> machine, SnapshotMetadata metadata)
+            throws IOException {
         var isRequested = isWanted();
         if (isBuilding || !(isRequested || policy.isReached(entries, bytes))) {
             return;

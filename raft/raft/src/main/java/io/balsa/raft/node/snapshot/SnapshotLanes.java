@@ -7,7 +7,7 @@ import io.balsa.raft.core.Event;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.node.metrics.Observer;
 
 import org.jspecify.annotations.Nullable;
@@ -49,7 +49,7 @@ public final class SnapshotLanes {
             LongSupplier term,
             ApplyLane apply) {
         this.builder = builder;
-        var machine = Machine.of(setup.machine());
+        var machine = StateMachineAdapter.of(setup.machine());
         consider = apply.considerSnapshot();
         runtime = setup.environment().runtime();
         observer = setup.environment().observer();

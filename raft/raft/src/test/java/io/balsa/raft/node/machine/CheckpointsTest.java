@@ -66,7 +66,8 @@ class CheckpointsTest {
         var checkpoints = new Checkpoints(new Creating(root -> {}), data);
         checkpoints.quarantineState();
 
-        assertThatThrownBy(checkpoints::openEmpty).isInstanceOf(Machine.StorageFault.class);
+        assertThatThrownBy(checkpoints::openEmpty)
+                .isInstanceOf(StateMachineAdapter.StorageFault.class);
         assertThat(loop).isSymbolicLink();
     }
 

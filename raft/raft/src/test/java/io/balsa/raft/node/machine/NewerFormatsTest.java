@@ -22,7 +22,7 @@ import java.util.UUID;
 class NewerFormatsTest {
     private static final EntryId ENTRY = new EntryId(1, 9);
 
-    private final Machine<Integer> machine = Machine.of(new Length());
+    private final StateMachineAdapter<Integer> machine = StateMachineAdapter.of(new Length());
     private final ByteBuffer newer =
             machine.envelope(
                             ByteBuffer.allocate(1),
@@ -84,7 +84,7 @@ class NewerFormatsTest {
     void aNewerListOfFilesIsRefused(@TempDir Path directory) {
         var snapshot = new ByteArrayInputStream(new byte[] {2, 0, 0, 0, 0});
 
-        assertThatThrownBy(() -> Machine.of(new NoFiles(), directory).restore(snapshot))
+        assertThatThrownBy(() -> StateMachineAdapter.of(new NoFiles(), directory).restore(snapshot))
                 .hasStackTraceContaining("version 2");
     }
 }

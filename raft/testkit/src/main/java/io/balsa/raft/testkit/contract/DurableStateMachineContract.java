@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.base.disk.Disk;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 
 import org.junit.jupiter.api.Test;
@@ -76,7 +76,7 @@ public abstract class DurableStateMachineContract<R, M extends StateMachine<R>> 
             var snapshot = WrittenSnapshot.of(source);
             // Files are only exchanged within one history.
             var before =
-                    commands(Machine.of(source).files() == null ? seed + SEEDS : seed)
+                    commands(StateMachineAdapter.of(source).files() == null ? seed + SEEDS : seed)
                             .subList(0, COMMANDS / 2);
             var possible = List.of(checkpoints(before).getLast(), checkpoint(source));
             var isDone = false;
@@ -95,10 +95,11 @@ public abstract class DurableStateMachineContract<R, M extends StateMachine<R>> 
 
     /// Applies those of `commands` that `machine` has not applied yet. The first one has index 1.
     private static <R> void apply(StateMachine<R> machine, List<ByteBuffer> commands) {
-        for (var index = (int) Machine.of(machine).applied().index() + 1;
+        for (var index = (int) StateMachineAdapter.of(machine).applied().index() + 1;
                 index <= commands.size();
                 index++) {
-            Machine.of(machine).apply(new EntryId(1, index), commands.get(index - 1).duplicate());
+            StateMachineAdapter.of(machine)
+                    .apply(new EntryId(1, index), commands.get(index - 1).duplicate());
         }
     }
 
@@ -108,7 +109,7 @@ public abstract class DurableStateMachineContract<R, M extends StateMachine<R>> 
             operation.run(disk);
             disk.cancelPowerFailure();
             return true;
-        } catch (IOException | UncheckedIOException | Machine.StorageFault failure) {
+        } catch (IOException | UncheckedIOException | StateMachineAdapter.StorageFault failure) {
             if (disk.hasPower()) {
                 throw failure;
             }
@@ -129,7 +130,7 @@ public abstract class DurableStateMachineContract<R, M extends StateMachine<R>> 
     }
 
     private Checkpoint checkpoint(M machine) {
-        return new Checkpoint(Machine.of(machine).applied(), state(machine));
+        return new Checkpoint(StateMachineAdapter.of(machine).applied(), state(machine));
     }
 
     private List<ByteBuffer> commands(long seed) {

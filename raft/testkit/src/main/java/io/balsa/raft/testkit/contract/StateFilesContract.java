@@ -7,7 +7,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.base.disk.Disk;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 
@@ -59,7 +59,7 @@ public abstract class StateFilesContract<R, M extends StateMachine<R>> {
         var sent = snapshot.sendFiles(receiver, bytes / 2);
 
         assertThat(snapshot.sendFiles(receiver)).isEqualTo(bytes - sent);
-        Machine.of(receiver).restore(snapshot.content());
+        StateMachineAdapter.of(receiver).restore(snapshot.content());
         assertThat(state(receiver)).isEqualTo(state(sender));
     }
 
@@ -68,7 +68,8 @@ public abstract class StateFilesContract<R, M extends StateMachine<R>> {
         var sender = after(BEHIND, disk(1));
         var first = WrittenSnapshot.of(sender);
         try (var outgoing =
-                requireNonNull(Machine.of(sender).files()).open(EntryId.NONE, first.content())) {
+                requireNonNull(StateMachineAdapter.of(sender).files())
+                        .open(EntryId.NONE, first.content())) {
             var before = WrittenSnapshot.read(outgoing);
 
             apply(sender, BEHIND + 1, 10 * AHEAD);
@@ -88,7 +89,7 @@ public abstract class StateFilesContract<R, M extends StateMachine<R>> {
         apply(receiver, BEHIND + 1, BEHIND + 5);
         WrittenSnapshot.of(receiver);
 
-        Machine.of(receiver).restore(snapshot.content());
+        StateMachineAdapter.of(receiver).restore(snapshot.content());
         assertThat(state(receiver)).isEqualTo(state(sender));
     }
 
@@ -108,12 +109,12 @@ public abstract class StateFilesContract<R, M extends StateMachine<R>> {
             disk.powerOn();
 
             var restarted = open(disk);
-            Machine.of(restarted).restore(own.content());
+            StateMachineAdapter.of(restarted).restore(own.content());
             assertThat(state(restarted)).isEqualTo(ownState);
             if (!isFinished) {
                 resend(snapshot, restarted);
             }
-            Machine.of(restarted).restore(snapshot.content());
+            StateMachineAdapter.of(restarted).restore(snapshot.content());
             assertThat(state(restarted)).isEqualTo(state(sender));
         }
     }
@@ -133,13 +134,13 @@ public abstract class StateFilesContract<R, M extends StateMachine<R>> {
             disk.keepPageCache(true);
             disk.powerOn();
             var restarted = open(disk);
-            Machine.of(restarted).restore(own.content());
+            StateMachineAdapter.of(restarted).restore(own.content());
             resend(snapshot, restarted);
 
             disk.powerOn();
 
             var last = open(disk);
-            Machine.of(last).restore(snapshot.content());
+            StateMachineAdapter.of(last).restore(snapshot.content());
             assertThat(state(last)).isEqualTo(state(sender));
         }
     }
@@ -150,7 +151,7 @@ public abstract class StateFilesContract<R, M extends StateMachine<R>> {
         try {
             snapshot.sendFiles(receiver);
             return true;
-        } catch (IOException | UncheckedIOException | Machine.StorageFault failure) {
+        } catch (IOException | UncheckedIOException | StateMachineAdapter.StorageFault failure) {
             if (disk.hasPower()) {
                 throw failure;
             }
@@ -185,7 +186,8 @@ public abstract class StateFilesContract<R, M extends StateMachine<R>> {
     /// All machines share one history, like the members of a group.
     private void apply(M machine, int first, int last) {
         for (var index = first; index <= last; index++) {
-            Machine.of(machine).apply(new EntryId(1, index), command(new SplittableRandom(index)));
+            StateMachineAdapter.of(machine)
+                    .apply(new EntryId(1, index), command(new SplittableRandom(index)));
         }
     }
 }

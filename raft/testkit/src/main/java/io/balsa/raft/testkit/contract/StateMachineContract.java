@@ -12,7 +12,7 @@ import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.machine.CheckedStateMachine;
-import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.machine.StateMachineAdapter;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -44,7 +44,7 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
     private static final int COMMANDS = 500;
 
     private final List<Path> directories = new ArrayList<>();
-    private final List<Machine<R>> opened = new ArrayList<>();
+    private final List<StateMachineAdapter<R>> opened = new ArrayList<>();
 
     /// A new, empty state machine.
     protected abstract M create() throws IOException;
@@ -68,7 +68,8 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
         if (bare instanceof Checkpointing) {
             directories.add(Files.createTempDirectory("balsa-contract"));
         }
-        var adapted = Machine.of(bare, directories.isEmpty() ? null : directories.getLast());
+        var adapted =
+                StateMachineAdapter.of(bare, directories.isEmpty() ? null : directories.getLast());
         opened.add(adapted);
         if (adapted.recovers()) {
             adapted.reopen();
@@ -78,7 +79,7 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
 
     @AfterEach
     void closeMachines() throws IOException {
-        opened.forEach(Machine::close);
+        opened.forEach(StateMachineAdapter::close);
         for (var directory : directories) {
             FileDisk.deleteDirectory(directory);
         }
@@ -299,7 +300,7 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
                             }
                         });
         assertThatThrownBy(() -> copy.checked.restore(failing))
-                .isInstanceOfAny(IOException.class, Machine.StorageFault.class)
+                .isInstanceOfAny(IOException.class, StateMachineAdapter.StorageFault.class)
                 .hasMessageContaining("simulated read failure");
     }
 

@@ -7,7 +7,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.testkit.world.DirectTransfer;
 
@@ -37,7 +37,8 @@ final class WrittenSnapshot {
     /// Takes a snapshot, which becomes the latest of `machine`.
     static WrittenSnapshot of(StateMachine<?> machine) throws IOException {
         try (var view =
-                requireNonNull(Machine.of(machine).view(), "a machine that takes snapshots")) {
+                requireNonNull(
+                        StateMachineAdapter.of(machine).view(), "a machine that takes snapshots")) {
             return of(machine, view);
         }
     }
@@ -47,7 +48,7 @@ final class WrittenSnapshot {
         var bytes = new ByteArrayOutputStream();
         view.writeTo(bytes);
         view.onStored();
-        var files = Machine.of(machine).files();
+        var files = StateMachineAdapter.of(machine).files();
         if (files == null) {
             return new WrittenSnapshot(bytes.toByteArray(), Map.of());
         }
@@ -82,7 +83,7 @@ final class WrittenSnapshot {
     /// Sends the files to `machine`, and restores it.
     void install(StateMachine<?> machine) throws IOException {
         sendFiles(machine);
-        Machine.of(machine).restore(content());
+        StateMachineAdapter.of(machine).restore(content());
     }
 
     /// Sends the files that `machine` lacks. Returns how many bytes that took.
@@ -92,7 +93,7 @@ final class WrittenSnapshot {
 
     /// The same, but abandons the transfer unfinished after `bytesMax`.
     long sendFiles(StateMachine<?> machine, long bytesMax) throws IOException {
-        var target = Machine.of(machine).files();
+        var target = StateMachineAdapter.of(machine).files();
         return target == null ? 0 : DirectTransfer.send(new CopiedFiles(files), target, bytesMax);
     }
 

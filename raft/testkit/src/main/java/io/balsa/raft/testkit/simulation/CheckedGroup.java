@@ -3,7 +3,7 @@ package io.balsa.raft.testkit.simulation;
 import io.balsa.raft.log.CheckedLogStore;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.machine.CheckedStateMachine;
-import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.testkit.checker.CheckedSnapshotStore;
 import io.balsa.raft.testkit.checker.GroupLogs;
 import io.balsa.raft.testkit.checker.PropertyChecker;
@@ -139,7 +139,11 @@ public final class CheckedGroup {
                 environment,
                 new CheckedStateMachine<>(
                         new ObservedStateMachine<>(
-                                member, Machine.of(registers), registers::digest, trace, checker)));
+                                member,
+                                StateMachineAdapter.of(registers),
+                                registers::digest,
+                                trace,
+                                checker)));
     }
 
     /// Throws a [Violation] if the history is not linearizable.

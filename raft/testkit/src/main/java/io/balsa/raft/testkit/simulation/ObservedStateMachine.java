@@ -3,7 +3,7 @@ package io.balsa.raft.testkit.simulation;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.machine.ForwardingMachine;
-import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.testkit.checker.PropertyChecker;
 import io.balsa.raft.testkit.world.Fingerprint;
@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
 /// A member's state machine, observed by the [PropertyChecker].
 record ObservedStateMachine<R>(
         MemberId member,
-        Machine<R> machine,
+        StateMachineAdapter<R> machine,
         LongSupplier digest,
         Trace trace,
         PropertyChecker checker)

@@ -10,7 +10,7 @@ import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.machine.CheckedStateMachine;
-import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.node.member.Node;
 import io.balsa.raft.node.space.SharedDisk;
 import io.balsa.raft.spi.DiskFullException;
@@ -58,7 +58,7 @@ final class SimulatedMember<R> implements FaultTarget {
     record Incarnation<R>(
             SimulatedRuntime process, Node<R> node, RegisterStateMachine<R> registers) {
         boolean keepsFiles() {
-            return Machine.of(registers).files() != null;
+            return StateMachineAdapter.of(registers).files() != null;
         }
     }
 
@@ -189,7 +189,7 @@ final class SimulatedMember<R> implements FaultTarget {
                 new CheckedStateMachine<>(
                         new ObservedStateMachine<>(
                                 id,
-                                Machine.of(registers),
+                                StateMachineAdapter.of(registers),
                                 registers::digest,
                                 group.trace(),
                                 group.checker()));

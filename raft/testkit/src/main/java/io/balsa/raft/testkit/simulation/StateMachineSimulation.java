@@ -11,9 +11,9 @@ import io.balsa.raft.StateDigest;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.machine.Machine;
 import io.balsa.raft.node.machine.PrefixedFiles;
 import io.balsa.raft.node.machine.SessionHeader;
+import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.testkit.checker.Violation;
@@ -187,18 +187,19 @@ public final class StateMachineSimulation<M extends StateMachine<?>> {
 
         @Override
         public void close() throws IOException {
-            opened.values().forEach(Machine::close);
+            opened.values().forEach(StateMachineAdapter::close);
             FileDisk.deleteDirectory(root);
         }
     }
 
     /// The application's state machine beside registers, whose history the simulation knows how to
     /// check. Each command changes both.
-    private final class Combined implements RegisterStateMachine<Result>, Machine<Result> {
+    private final class Combined
+            implements RegisterStateMachine<Result>, StateMachineAdapter<Result> {
         private final Run run;
         private final M own;
         private final Path directory;
-        private final Machine<?> machine;
+        private final StateMachineAdapter<?> machine;
         private RegisterMap registers = new RegisterMap();
         private long digest;
 
@@ -209,7 +210,7 @@ public final class StateMachineSimulation<M extends StateMachine<?>> {
             this.own = own;
             this.directory = directory;
             StateMachine<?> plain = own;
-            machine = Machine.of(plain, directory);
+            machine = StateMachineAdapter.of(plain, directory);
         }
 
         /// Closes this state machine, and restores a new one from its snapshot.

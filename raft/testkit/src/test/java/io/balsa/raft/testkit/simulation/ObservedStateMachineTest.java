@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.spi.StateFiles.StateUnavailableException;
 import io.balsa.raft.testkit.checker.GroupLogs;
 import io.balsa.raft.testkit.checker.PropertyChecker;
@@ -22,10 +22,10 @@ import java.util.List;
 class ObservedStateMachineTest {
     private boolean isReadable;
 
-    private final Machine<String> observed =
+    private final StateMachineAdapter<String> observed =
             new ObservedStateMachine<>(
                     MemberId.of(1),
-                    Machine.of((id, command) -> read()),
+                    StateMachineAdapter.of((id, command) -> read()),
                     () -> 0,
                     Trace.digestOf(new SimulatedTime()),
                     new PropertyChecker(new GroupLogs(), List.of(new StateMachineSafety())));

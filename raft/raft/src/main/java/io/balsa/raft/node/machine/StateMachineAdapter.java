@@ -26,13 +26,13 @@ import java.util.function.Consumer;
 ///
 /// A method throws [StorageFault] if the state must be rebuilt, and [StateUnavailableException] if
 /// a command must be repeated. Any other unchecked exception stops the member.
-public interface Machine<R> extends StateMachine<R> {
+public interface StateMachineAdapter<R> extends StateMachine<R> {
     /// Adapts an application's state machine.
     ///
     /// @param directory for a `Checkpointing` one
     /// @throws IllegalArgumentException if it has abilities that exclude each other
-    static <R> Machine<R> of(StateMachine<R> machine, @Nullable Path directory) {
-        if (machine instanceof Machine<R> adapted) {
+    static <R> StateMachineAdapter<R> of(StateMachine<R> machine, @Nullable Path directory) {
+        if (machine instanceof StateMachineAdapter<R> adapted) {
             return adapted;
         }
         var guarded = new GuardedMachine<>(machine, directory);
@@ -41,7 +41,7 @@ public interface Machine<R> extends StateMachine<R> {
                 : guarded;
     }
 
-    static <R> Machine<R> of(StateMachine<R> machine) {
+    static <R> StateMachineAdapter<R> of(StateMachine<R> machine) {
         return of(machine, null);
     }
 

@@ -20,7 +20,7 @@ import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.DivergenceCheck;
 import io.balsa.raft.node.apply.PendingRequest;
-import io.balsa.raft.node.machine.Machine;
+import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.node.metrics.EntryStage;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.metrics.RaftCounters;
@@ -50,8 +50,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /// The implementation behind `Node`: wires up a member's lanes, and starts and stops them.
-public final class RunningMember<R> {
-    private static final Logger LOG = LoggerFactory.getLogger(RunningMember.class);
+public final class NodeLifecycle<R> {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeLifecycle.class);
 
     private final RaftSetup<R> setup;
     private final Inbox<R> inbox;
@@ -60,7 +60,7 @@ public final class RunningMember<R> {
     private final EventLoop<R> loop;
     private final Lane loopLane;
     private final FailFastRuntime runtime;
-    private final Machine<R> machine;
+    private final StateMachineAdapter<R> machine;
     private final VersionGate gate;
     private final OpenResources resources = new OpenResources();
 
@@ -75,9 +75,9 @@ public final class RunningMember<R> {
     private volatile boolean isListening;
     private volatile boolean receives;
 
-    private RunningMember(RaftSetup<R> given, EntryId applied) {
+    private NodeLifecycle(RaftSetup<R> given, EntryId applied) {
         runtime = new FailFastRuntime(given.environment().runtime(), this::fail);
-        machine = Machine.of(given.machine());
+        machine = StateMachineAdapter.of(given.machine());
         setup = given.on(runtime).withMachine(machine);
         var environment = setup.environment();
         metrics =
@@ -145,16 +145,16 @@ public final class RunningMember<R> {
 
     /// Starts a member.
     ///
-    /// @param applied see [Machine#applied]
+    /// @param applied see [StateMachineAdapter#applied]
     /// @param receives see [#receive]
-    public static <R> RunningMember<R> start(
+    public static <R> NodeLifecycle<R> start(
             RaftSetup<R> setup, EntryId applied, boolean receives) {
-        var runningMember = new RunningMember<>(setup, applied);
-        runningMember.receives = receives;
-        runningMember.inbox.put(new Inbox.Item.Start<>());
-        runningMember.lanes.snapshots().begin();
-        runningMember.isListening = true;
-        return runningMember;
+        var lifecycle = new NodeLifecycle<>(setup, applied);
+        lifecycle.receives = receives;
+        lifecycle.inbox.put(new Inbox.Item.Start<>());
+        lifecycle.lanes.snapshots().begin();
+        lifecycle.isListening = true;
+        return lifecycle;
     }
 
     /// Sets whether the messages of other members are processed, or dropped.

@@ -34,11 +34,11 @@ import java.util.random.RandomGenerator;
 
 /// One member on a host, from its start to its stop. It gives the member its share of the host's
 /// threads, link and budgets.
-final class Replica<R> {
+final class HostedReplica<R> {
     private final GroupId group;
     private final MemberId member;
-    private final Shared shared;
-    private final Consumer<Replica<R>> onRemoved;
+    private final HostResources shared;
+    private final Consumer<HostedReplica<R>> onRemoved;
     private final ReplicaDriver driver;
     private final Map<Object, Subscription> subscriptions = new ConcurrentHashMap<>(0);
     private final MemberLogger logger;
@@ -60,7 +60,11 @@ final class Replica<R> {
     private long transferableAt = Long.MIN_VALUE;
 
     /// @param onRemoved called once, on the event loop, if the member is removed from its group
-    Replica(GroupId group, MemberId member, Shared shared, Consumer<Replica<R>> onRemoved) {
+    HostedReplica(
+            GroupId group,
+            MemberId member,
+            HostResources shared,
+            Consumer<HostedReplica<R>> onRemoved) {
         this.group = group;
         this.member = member;
         this.shared = shared;

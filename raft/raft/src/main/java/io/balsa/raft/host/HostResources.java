@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// @param threads for the lanes of replicas, which come and go, and fail alone
 /// @param link the link between hosts, which carries the messages of all groups
 /// @param leaders the number of replicas that lead their group
-record Shared(
+record HostResources(
         LaneRuntime runtime,
         LaneRuntime threads,
         GroupScheduler scheduler,
@@ -24,14 +24,15 @@ record Shared(
         SharedDisk disk,
         Permits creations,
         AtomicInteger leaders) {
-    static Shared of(HostSetup<?> setup, LaneRuntime runtime, PeerTransport.Link link, Peers peers)
+    static HostResources of(
+            HostSetup<?> setup, LaneRuntime runtime, PeerTransport.Link link, Peers peers)
             throws IOException {
         var environment = setup.environment();
         var disk =
                 new SharedDisk(environment.disk().directory("space"), environment.segmentBytes());
         environment.resources().add(disk).start(runtime);
         var options = setup.options();
-        return new Shared(
+        return new HostResources(
                 runtime,
                 setup.environment().runtime(),
                 new GroupScheduler(runtime),
