@@ -36,12 +36,16 @@ public final class Setting<T> {
         return new Setting<>(INTERNAL + name, type, "");
     }
 
+    /// Sets the default.
+    ///
     /// @param literal as in a file
     public Setting<T> or(Object literal) {
         byDefault = literal instanceof Integer small ? (Object) small.longValue() : literal;
         return this;
     }
 
+    /// Gives it an option of `balsa serve`.
+    ///
     /// @param synopsis such as `--data-dir DIR`
     public Setting<T> option(String synopsis) {
         option = synopsis;

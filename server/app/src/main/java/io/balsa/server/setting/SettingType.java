@@ -177,6 +177,8 @@ public record SettingType<T>(Kind kind, long max, Function<Object, T> parser) {
         return new SettingType<>(kind, max, parser.andThen(conversion));
     }
 
+    /// Rejects the values that are not valid.
+    ///
     /// @param expected completes "must be …"
     public SettingType<T> that(Predicate<T> isValid, String expected) {
         return new SettingType<>(
