@@ -52,6 +52,8 @@ public final class TracingFeature implements Feature {
         return List.of(ENDPOINT, RATIO, SERVICE);
     }
 
+    /// The configured options.
+    ///
     /// @param cluster its name is the default name of the service
     public static Tracing.Options options(SettingValues settings, String cluster) {
         return new Tracing.Options(

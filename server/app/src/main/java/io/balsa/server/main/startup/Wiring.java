@@ -253,7 +253,7 @@ public final class Wiring {
                         settings.scrubIntervalNanos(),
                         inFlightBytesMax,
                         runtime);
-        unlessStarted.<AutoCloseable>add(upkeep::close);
+        unlessStarted.add(upkeep);
         var quota =
                 new QuotaReplication(store, () -> latest.quota(), disk, node.switches(), scheduler);
         var compaction =

@@ -24,6 +24,8 @@ public interface HealthCheck {
     /// Receives the problems that a check finds.
     @FunctionalInterface
     interface Problems {
+        /// Adds a problem of the cluster.
+        ///
         /// @param what a sentence, without its capital and its period
         void add(Kind kind, String what, String remedy);
     }
