@@ -1,6 +1,7 @@
 package io.balsa.raft.node.recovery;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.base.disk.Disk;
 import io.balsa.base.thread.Lane;
@@ -44,6 +45,9 @@ import java.util.concurrent.ArrayBlockingQueue;
 public final class MemberRecovery<R> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftMember.class);
     private static final long RECORD_NANOS = MILLISECONDS.toNanos(100);
+
+    /// A run that hangs on the disk may never end.
+    private static final long CLOSE_NANOS_MAX = SECONDS.toNanos(5);
 
     /// Further messages are dropped, and their senders repeat them.
     private static final int MESSAGES_MAX = 64;
@@ -162,7 +166,7 @@ public final class MemberRecovery<R> implements AutoCloseable {
                         "member {} cannot start. Fix the cause, then restart it",
                         setup.self,
                         failure);
-                waiting.end(failure);
+                waiting.fail(failure);
             }
         }
     }
@@ -191,19 +195,21 @@ public final class MemberRecovery<R> implements AutoCloseable {
             repair.quarantine(setup.runtime.now());
         }
         repair.poll(setup.runtime.now());
-        if (repair.isIntact()) {
+        if (!repair.isIntact()) {
+            lane.wakeAt(Math.min(repair.deadline(), waiting.expire(setup.runtime.now())));
+        } else if (waiting.claimStart()) {
             waiting.continueAs(startNode());
             lane.wake();
-        } else {
-            lane.wakeAt(Math.min(repair.deadline(), waiting.expire(setup.runtime.now())));
         }
     }
 
     @Override
     public void close() {
-        lane.close();
+        var hasEnded = lane.closeWithin(CLOSE_NANOS_MAX);
         link.close();
-        repair.close();
+        if (hasEnded) {
+            repair.close();
+        }
     }
 
     /// Receives messages, on transport threads.

@@ -41,6 +41,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -53,6 +54,10 @@ public final class RepairingMember<R> implements RaftMember<R> {
     private final Runnable wakeRecovery;
     private final WaitingRequests<R> requests;
     private final CompletableFuture<Void> termination = new CompletableFuture<>();
+
+    /// Set by whichever comes first: the start of the node, or the end of the member.
+    private final AtomicBoolean isClaimed = new AtomicBoolean();
+
     private volatile Membership membership = Membership.NONE;
     private volatile boolean isOverruled;
 
@@ -98,16 +103,30 @@ public final class RepairingMember<R> implements RaftMember<R> {
         return requests.isStopped();
     }
 
-    /// Ends a member that has not started, on another thread.
-    ///
-    /// @param failure null if it was closed
-    void end(@Nullable Throwable failure) {
-        if (requests.stop("member %s has stopped".formatted(setup.self()))) {
-            setup.runtime()
-                    .callBack(() ->
-                            Callbacks.terminate(
-                                    termination, setup.resources()::close, () -> failure));
+    /// Returns whether the recovery may start the node, which then ends the member.
+    boolean claimStart() {
+        return isClaimed.compareAndSet(false, true);
+    }
+
+    /// Ends the member, because its node will never start.
+    void fail(Throwable failure) {
+        requests.stop("member %s cannot start: %s".formatted(setup.self(), failure.getMessage()));
+        isClaimed.set(true);
+        terminate(failure);
+    }
+
+    /// A node that is starting is stopped by [#continueAs], and closes the resources itself.
+    private void stop() {
+        requests.stop("member %s has stopped".formatted(setup.self()));
+        if (isClaimed.compareAndSet(false, true)) {
+            terminate(null);
         }
+    }
+
+    private void terminate(@Nullable Throwable failure) {
+        setup.runtime()
+                .callBack(() ->
+                        Callbacks.terminate(termination, setup.resources()::close, () -> failure));
     }
 
     /// Passes the node to `action` once it has started, unless the result is closed before.
@@ -305,14 +324,14 @@ public final class RepairingMember<R> implements RaftMember<R> {
 
     @Override
     public CompletableFuture<Void> shutdown(Duration timeout) {
-        end(null);
+        stop();
         var node = requests.node();
         return node != null ? node.shutdown(timeout) : termination();
     }
 
     @Override
     public void close() {
-        end(null);
+        stop();
         var node = requests.node();
         if (node != null) {
             node.close();

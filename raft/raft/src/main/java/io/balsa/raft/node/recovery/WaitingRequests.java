@@ -153,16 +153,15 @@ final class WaitingRequests<R> {
         return true;
     }
 
-    /// Fails all requests. Returns false if the member has started or stopped before.
-    synchronized boolean stop(String reason) {
+    /// Fails all requests, unless the member has started.
+    synchronized void stop(String reason) {
         if (node != null || stopped != null) {
-            return false;
+            return;
         }
         stopped = reason;
         var all = List.copyOf(waiting);
         waiting.clear();
         all.forEach(each -> fail(each, new RaftException.Stopped(reason, false)));
-        return true;
     }
 
     synchronized boolean isStopped() {
