@@ -18,10 +18,14 @@ import java.util.TreeMap;
 /// once that is durable. So no member knows a higher generation of another than that one has,
 /// unless its directory went back.
 ///
-/// @param own 0 in a new directory
+/// @param own [#NEW] in a directory that began empty, until it is first raised
 /// @param known the highest that it has heard of, by member id, also for its own id
 record Generations(long own, SortedMap<Long, Long> known) {
     static final Generations NONE = new Generations(0, Collections.emptySortedMap());
+
+    /// Peers may know a generation of the disk that such a directory replaces. It is no copy of
+    /// that one, and Raft does not count it before it has caught up.
+    static final long NEW = -1;
 
     /// The place of [#own] in the file. No member has this id.
     private static final long OWN = 0;

@@ -49,7 +49,8 @@ record OlderCopyRules(Running member, Survey survey) {
 
     private boolean isOlderCopy() {
         var own = member.description();
-        return own.getKnownGenerationsOrDefault(own.getMemberId(), 0) > own.getGeneration()
+        return own.getGeneration() != Generations.NEW
+                && own.getKnownGenerationsOrDefault(own.getMemberId(), 0) > own.getGeneration()
                 && !NotAMember.hasNoData(member.state());
     }
 

@@ -198,6 +198,9 @@ final class OpenDirectory {
     /// Hands the stores over to the member, with a [GuardedLog].
     MemberStores release() throws IOException {
         var stores = stored.release();
+        if (stores.lastEntry().index() == 0 && !stores.log().recovery().ballot().repairing()) {
+            files.noteGenerations(new Generations(Generations.NEW, files.generations().known()));
+        }
         try {
             return new MemberStores(
                     new GuardedLog(stores.log(), files.record()),

@@ -2,6 +2,7 @@ package io.balsa.server.kernel.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.model.LogTrust;
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
@@ -61,6 +62,25 @@ class OlderCopyTest {
         members.advance(A_WHILE);
         assertThat(new StoreClient(members, copied).get("key", 0))
                 .isEqualTo(isLeaderLost ? "old" : "acknowledged");
+    }
+
+    @Test
+    void aReplacedDiskIsNoOlderCopy() {
+        var servers = members.three();
+        members.advance(A_WHILE);
+        var leader = members.leader(servers);
+        var replaced = members.followers(servers).getFirst();
+        var other = members.followers(servers).getLast();
+        replaced.loseDisk();
+        members.restart(leader); // It would isolate the member.
+        replaced.start();
+        members.await(() -> replaced.isUp() && replaced.state().logTrust() == LogTrust.PROVEN);
+        var lost = members.leader(servers);
+
+        lost.crash();
+        members.advance(A_WHILE);
+
+        assertThat((lost.equals(other) ? leader : other).state().leader()).isNotNull();
     }
 
     @Test
