@@ -1,7 +1,6 @@
 package io.balsa.raft.host;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.base.thread.OpenResources;
 import io.balsa.base.time.Nanos;
@@ -22,8 +21,8 @@ import io.balsa.raft.node.recovery.RepairServer;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,9 +47,10 @@ final class ReplicaRepairs {
     private final AtomicInteger queuedMessages = new AtomicInteger();
     private final AtomicBoolean isPollQueued = new AtomicBoolean();
 
-    /// @param callers those who wait for the repair, with their deadlines
-    private record Damaged(
-            MemberId member, PeerRepair repair, Map<CompletableFuture<Void>, Long> callers) {}
+    private record Damaged(MemberId member, PeerRepair repair, List<Caller> callers) {}
+
+    /// One who waits for a repair.
+    private record Caller(CompletableFuture<Void> repaired, long deadline) {}
 
     /// A replica cannot start yet.
     static final class AwaitsRepair extends IOException {
@@ -105,7 +105,7 @@ final class ReplicaRepairs {
             untilKept.releaseAll();
         }
         repair.membership().addresses().forEach(shared.peers()::learn);
-        damaged.put(group, new Damaged(member, repair, new LinkedHashMap<>()));
+        damaged.put(group, new Damaged(member, repair, new ArrayList<>()));
         throw new AwaitsRepair(group);
     }
 
@@ -124,16 +124,18 @@ final class ReplicaRepairs {
         return found != null && found.member.equals(member);
     }
 
-    /// Completes once a damaged replica's stores are intact, and fails after the request timeout.
-    CompletableFuture<Void> await(GroupId group) {
+    /// Completes `repaired` once a replica's stores are intact, or fails it after the request
+    /// timeout.
+    void await(GroupId group, CompletableFuture<Void> repaired) {
         var found = damaged.get(group);
         if (found == null) {
-            return completedFuture(null);
+            repaired.complete(null);
+        } else {
+            found.callers.add(
+                    new Caller(
+                            repaired,
+                            Nanos.after(now(), setup.groups().nodeLimits().requestTimeoutNanos())));
         }
-        var caller = new CompletableFuture<Void>();
-        found.callers.put(
-                caller, Nanos.after(now(), setup.groups().nodeLimits().requestTimeoutNanos()));
-        return caller;
     }
 
     /// Gives up what is damaged of a replica, on the word of an operator.
@@ -196,11 +198,8 @@ final class ReplicaRepairs {
                         .sorted(Comparator.comparingLong(GroupId::value))
                         .toList()) {
             var callers = requireNonNull(damaged.get(group)).callers;
-            for (var caller : List.copyOf(callers.keySet())) {
-                if (callers.getOrDefault(caller, 0L) <= now()) {
-                    callers.remove(caller);
-                    caller.completeExceptionally(new AwaitsRepair(group));
-                }
+            while (!callers.isEmpty() && callers.getFirst().deadline <= now()) {
+                callers.removeFirst().repaired.completeExceptionally(new AwaitsRepair(group));
             }
             step(group, repair -> repair.poll(now()));
         }
@@ -232,11 +231,11 @@ final class ReplicaRepairs {
         var ended = damaged.remove(group);
         if (ended != null) {
             ended.repair.close();
-            for (var caller : ended.callers.keySet()) {
+            for (var caller : ended.callers) {
                 if (failure == null) {
-                    caller.complete(null);
+                    caller.repaired.complete(null);
                 } else {
-                    caller.completeExceptionally(failure);
+                    caller.repaired.completeExceptionally(failure);
                 }
             }
         }

@@ -244,10 +244,19 @@ final class Replicas<R> {
         return createNow(group, seed)
                 .exceptionallyCompose(failure ->
                         Callbacks.unwrapped(failure) instanceof ReplicaRepairs.AwaitsRepair
-                                ? control.submit(group, () -> completedFuture(repairs.await(group)))
-                                        .thenCompose(repaired -> repaired)
-                                        .thenCompose(repaired -> createNow(group, seed))
+                                ? awaitRepair(group).thenCompose(repaired -> createNow(group, seed))
                                 : CompletableFuture.failedFuture(failure));
+    }
+
+    private CompletableFuture<Void> awaitRepair(GroupId group) {
+        var repaired = new CompletableFuture<Void>();
+        return control.submit(
+                        group,
+                        () -> {
+                            repairs.await(group, repaired);
+                            return completedFuture(true);
+                        })
+                .thenCompose(registered -> Callbacks.detach(repaired, shared.runtime()));
     }
 
     private CompletableFuture<HostedReplica<R>> createNow(GroupId group, @Nullable Seed seed) {

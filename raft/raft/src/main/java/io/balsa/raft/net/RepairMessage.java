@@ -57,6 +57,8 @@ public sealed interface RepairMessage {
     /// Asks for a part of the latest snapshot.
     record SnapshotBytesRequest(long position) implements Request {}
 
+    /// The response to a [SnapshotBytesRequest].
+    ///
     /// @param content must not be modified afterwards
     record SnapshotBytes(long position, ByteBuffer content) implements RepairMessage {}
 }

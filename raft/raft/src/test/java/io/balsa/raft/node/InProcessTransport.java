@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 public final class InProcessTransport {
     private static final Logger log = LoggerFactory.getLogger(InProcessTransport.class);
 
-    private static final PeerMessage.Label STRANGER =
+    private static final PeerMessage.Label ANY_GROUP =
             new PeerMessage.Label(Charter.NO_IDENTITY, Charter.VERSION, 0);
 
     private final Map<Place, Way> ways = new ConcurrentHashMap<>();
@@ -64,7 +64,7 @@ public final class InProcessTransport {
     void deliver(MemberId from, MemberId to, PeerMessage message) {
         requireNonNull(ways.get(new Place(GroupId.FIRST, to)))
                 .receiver
-                .onMessage(from, new PeerMessage.Labelled(STRANGER, message));
+                .onMessage(from, new PeerMessage.Labelled(ANY_GROUP, message));
     }
 
     void reconnect(MemberId member) {

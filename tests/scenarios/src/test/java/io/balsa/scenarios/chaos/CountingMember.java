@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.locks.LockSupport;
 
 /// A process with a member of a replicated counter, which increments it all the time and prints
 /// each result. It uses only the API of release 0.1.0, so that it runs on any build.
@@ -46,7 +47,7 @@ final class CountingMember implements StateMachine<Long>, Snapshotting, ExactlyO
                 System.out.println(
                         RESULT + member.propose(ByteBuffer.allocate(1), options).get().result());
                 id = member.newRequestId();
-                Thread.sleep(PAUSE);
+                LockSupport.parkNanos(PAUSE.toNanos());
             } catch (ExecutionException retried) {
                 System.out.println(retried.getCause());
             }

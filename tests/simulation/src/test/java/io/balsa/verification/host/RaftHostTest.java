@@ -625,7 +625,7 @@ class RaftHostTest {
                             .filter(at -> content.get(at) != 0)
                             .max()
                             .orElseThrow()
-                    - 64;
+                    - 64L;
         }
     }
 

@@ -42,6 +42,8 @@ public final class LogLender {
         scanned = null;
     }
 
+    /// What a member has.
+    ///
     /// @param last the end of the log, which is scanned again once that has changed
     public Inventory describe(EntryId last, SnapshotStore store) throws IOException {
         if (scanned == null || !last.equals(scannedAt)) {

@@ -17,7 +17,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/// Carries out a [LogPlan]. Its caller sends each [Request] to another member's [LogLender], and
+/// Executes a [LogPlan]. Its caller sends each [Request] to another member's [LogLender], and
 /// passes the response back. Blocks on the disk. Not thread-safe.
 ///
 /// The snapshot comes first, and then the log. A crash leaves the member damaged, with all that it

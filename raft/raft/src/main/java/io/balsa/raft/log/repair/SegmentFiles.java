@@ -98,8 +98,8 @@ public record SegmentFiles(Disk disk, int segmentBytes) implements LogFiles, Log
         QuarantinedFiles.delete(disk);
     }
 
-    /// Keeps for good what an earlier repair has quarantined, unless it was restored. A member also
-    /// counts as recovered when an operator has vouched for it, or for a leader that lacks its
+    /// Permanently keeps what an earlier repair has quarantined, unless it was restored. A member
+    /// also counts as recovered when an operator has vouched for it, or for a leader that lacks its
     /// entries.
     public void keepUnrestored(Disk snapshots) throws IOException {
         if (hasUnrestoredEntries()) {

@@ -73,7 +73,8 @@ final class Journal implements AutoCloseable {
     }
 
     private void apply(GroupRecord record) {
-        lastSequence = lastSequence + 1; // There is one writer.
+        var sequence = lastSequence + 1;
+        lastSequence = sequence;
         var index = groups.get(record.group());
         if (index == null) {
             index = new GroupIndex();
@@ -84,7 +85,7 @@ final class Journal implements AutoCloseable {
         if (record.state() == null) {
             groups.remove(record.group());
         } else {
-            index.apply(record.state(), record.entries(), lastSequence);
+            index.apply(record.state(), record.entries(), sequence);
             liveBytes += index.liveBytes();
         }
     }

@@ -64,6 +64,8 @@ public final class MemberRecovery<R> implements AutoCloseable {
     private volatile @Nullable Running<R> running;
     private volatile PeerTransport.@Nullable Receiver node;
 
+    /// The member to start.
+    ///
     /// @param contacts the members that the configuration names
     /// @param recovery for the [CommitRecord]
     /// @param borrowsSnapshots see [PeerRepair.Setup]

@@ -50,6 +50,8 @@ public final class PeerRepair implements Closeable {
     private RepairLink link;
     private State state = new Intact();
 
+    /// The member to repair.
+    ///
     /// @param hasContacts whether its configuration names other processes
     /// @param contacts the other members among those, if it knows their ids
     /// @param borrowsSnapshots false if a snapshot is useless without the state machine's files

@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The part of the [LifecycleRules] for a member that runs: whether it goes on, joins again, or
-/// stops for good.
+/// stops permanently.
 ///
 /// @param survey without the member's own response
 record RunningMemberRules(Intent intent, Survey survey) {
