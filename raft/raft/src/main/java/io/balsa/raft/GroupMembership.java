@@ -118,5 +118,7 @@ public interface GroupMembership {
     ///
     /// It waits an election timeout for a member that does not respond. It needs a leader, and
     /// fails like a linearizable read.
-    CompletableFuture<SortedSet<MemberId>> membersBelow(int version);
+    default CompletableFuture<SortedSet<MemberId>> membersBelow(int version) {
+        throw new UnsupportedOperationException("only Balsa's own implementations have this");
+    }
 }

@@ -123,7 +123,9 @@ public interface RaftHost<R> extends AutoCloseable {
     HostStatus status();
 
     /// The space on the disk that all replicas share.
-    DiskSpace diskSpace();
+    default DiskSpace diskSpace() {
+        throw new UnsupportedOperationException("only Balsa's own implementations have this");
+    }
 
     /// Listens to every replica, now and in future, like [RaftNode#listen]. The listener is called
     /// concurrently for different groups.

@@ -73,7 +73,9 @@ public interface RaftNode<R> {
     SortedSet<MemberId> divergedFrom();
 
     /// The space on this member's disk. The replicas of a host share one.
-    DiskSpace diskSpace();
+    default DiskSpace diskSpace() {
+        throw new UnsupportedOperationException("only Balsa's own implementations have this");
+    }
 
     /// Waits for a state of this member.
     Await await();

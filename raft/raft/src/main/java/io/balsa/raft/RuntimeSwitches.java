@@ -19,7 +19,9 @@ public interface RuntimeSwitches {
 
     /// Sets whether this member processes the messages of other members. Without them, it neither
     /// votes nor follows a leader, so nobody else can change its data.
-    void receive(boolean isOn);
+    default void receive(boolean isOn) {
+        throw new UnsupportedOperationException("only Balsa's own implementations have this");
+    }
 
     /// Sets whether this member measures stage latencies , which `balsa-raft-micrometer` reports.
     /// Off by default. The cost is small, and per batch rather than per entry.
