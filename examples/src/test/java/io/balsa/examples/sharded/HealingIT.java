@@ -138,6 +138,7 @@ class HealingIT {
         var quarantine = directory.resolve("member-3/machine/state.damaged");
         delete(directory.resolve("member-3/log"));
         delete(directory.resolve("member-3/snapshots"));
+        delete(directory.resolve("member-3/recovery")); // It would wait for the others.
 
         for (var start = 0; start < 2; start++) {
             start(3);
