@@ -1,7 +1,6 @@
 package io.balsa.raft.spi;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /// The space on the disk of a member or a host. Thread-safe.
 ///
@@ -27,7 +26,7 @@ public interface DiskSpace {
     /// The free space, including the [#RESERVE_FILE].
     long freeBytes();
 
-    /// The most space that the files of the [DiskUser]s could have had since the start.
+    /// The most space that the state machine's own files could have had since the start.
     long capacityBytes();
 
     /// The size of the reserve: four files of the log, and at most an eighth of the space.
@@ -44,35 +43,6 @@ public interface DiskSpace {
     boolean couldHold(long bytes, long replacedBytes);
 
     /// Completes once the space has been measured after this call, and the [#RESERVE_FILE] has been
-    /// released if a [DiskUser] needs it.
+    /// released if it is needed to free space.
     CompletableFuture<Void> measure();
-
-    /// Accounts for the files that an application keeps on this disk. Blocks on the disk.
-    void register(DiskUser user);
-
-    /// Ends that, as when the state machine of a replica is closed.
-    void unregister(DiskUser user);
-
-    /// Files that a state machine keeps on its member's disk, and whose space it frees in the
-    /// background: see [DiskSpace#register].
-    ///
-    /// The methods are called on the thread that measures the disk. They must not block, because
-    /// the member stops taking entries if the disk is not measured. One that throws ends the
-    /// registration.
-    interface DiskUser {
-        /// What the files take, and may free.
-        ///
-        /// @param bytes their size
-        /// @param unwrittenBytes what has been applied, and has yet to be written to them
-        /// @param hasGarbage whether space could be freed, given some room to work in. A full disk
-        ///   then releases all of its reserve
-        record Usage(long bytes, long unwrittenBytes, boolean hasGarbage) {}
-
-        Usage usage();
-
-        /// Starts to free what the applied commands have made obsolete. Called while the disk is
-        /// short of space. The member takes its next portion of entries when the result has
-        /// completed, or after 5 s.
-        CompletionStage<?> reclaim();
-    }
 }

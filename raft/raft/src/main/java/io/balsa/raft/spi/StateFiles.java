@@ -98,15 +98,6 @@ public interface StateFiles {
         void close();
     }
 
-    /// A state machine that restores a snapshot despite damaged files, and repairs them from other
-    /// members afterwards. A new member is not promoted before that, because the voters that it
-    /// replaces may have the only copy.
-    interface Repairable {
-        /// Whether any of its files is damaged. Called on the member's event loop, so it must be
-        /// thread-safe, and must not block.
-        boolean needsRepair();
-    }
-
     /// Thrown by a state machine's `apply` if it cannot read a part of its own state that the
     /// command needs, and has changed nothing. The member applies the command again after a pause,
     /// so that local damage never changes a result. Meanwhile it replicates, takes snapshots and

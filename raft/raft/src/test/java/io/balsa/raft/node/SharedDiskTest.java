@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.base.disk.MemoryDisk;
+import io.balsa.raft.node.space.DiskUser;
 import io.balsa.raft.node.space.SharedDisk;
-import io.balsa.raft.spi.DiskSpace.DiskUser;
 
 import org.junit.jupiter.api.Test;
 

@@ -84,8 +84,8 @@ import io.balsa.raft.StateView;
 import io.balsa.raft.log.directory.DataDirectory;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
+import io.balsa.raft.node.machine.Repairable;
 import io.balsa.raft.spi.StateFiles;
-import io.balsa.raft.spi.StateFiles.Repairable;
 import io.balsa.raft.spi.StateFiles.StateUnavailableException;
 
 import org.jspecify.annotations.Nullable;

@@ -52,15 +52,19 @@ class CallbacksIT {
 
     private static final ThreadFactory DAEMONS = Thread.ofPlatform().daemon().factory();
 
-    /// The interfaces that Balsa implements, and the log, which has a test of its own.
+    /// The interfaces that Balsa implements; those of a session table, which only runs when the
+    /// application calls it; and the log, which has a test of its own.
     private static final List<String> NO_CALLBACKS =
             List.of(
                     "Await",
+                    "DiskSpace",
                     "GroupMembership",
                     "RaftHost",
                     "RaftMember",
                     "RaftNode",
                     "RuntimeSwitches",
+                    "SessionTable.Measure",
+                    "SessionTable.Request",
                     "Subscription",
                     "Trigger",
                     "Transport.Receiver",

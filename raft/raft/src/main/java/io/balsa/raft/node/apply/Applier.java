@@ -19,6 +19,7 @@ import io.balsa.raft.node.MemberLogger;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.apply.PendingRequest.Command;
 import io.balsa.raft.node.digest.EntriesDigest;
+import io.balsa.raft.node.machine.Repairable;
 import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.node.machine.StateMachineAdapter.StorageFault;
 import io.balsa.raft.node.options.NodeLimits;
@@ -26,7 +27,6 @@ import io.balsa.raft.node.snapshot.InstallFailure;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
 import io.balsa.raft.node.version.VersionGate;
 import io.balsa.raft.spi.Entry;
-import io.balsa.raft.spi.StateFiles.Repairable;
 import io.balsa.raft.spi.StateFiles.StateUnavailableException;
 
 import org.jspecify.annotations.Nullable;

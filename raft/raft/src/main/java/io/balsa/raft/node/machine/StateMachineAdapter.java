@@ -9,7 +9,6 @@ import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.StateFiles;
-import io.balsa.raft.spi.StateFiles.Repairable;
 import io.balsa.raft.spi.StateFiles.StateUnavailableException;
 
 import org.jspecify.annotations.Nullable;

@@ -12,7 +12,6 @@ import io.balsa.base.thread.Lane;
 import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.spi.DiskSpace;
-import io.balsa.raft.spi.DiskSpace.DiskUser;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -202,14 +201,14 @@ public final class SharedDisk implements DiskSpace, AutoCloseable {
         return measurement;
     }
 
-    @Override
+    /// Accounts for the files of `user`. Blocks on the disk.
     public void register(DiskUser user) {
         users.add(user);
         measureNow();
         wake();
     }
 
-    @Override
+    /// Stops accounting for the files of `user`.
     public void unregister(DiskUser user) {
         users.remove(user);
     }

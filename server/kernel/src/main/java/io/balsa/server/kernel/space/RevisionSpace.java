@@ -1,8 +1,8 @@
 package io.balsa.server.kernel.space;
 
 import io.balsa.kv.store.files.Upkeep;
+import io.balsa.raft.node.space.DiskUser;
 import io.balsa.raft.spi.DiskSpace;
-import io.balsa.raft.spi.DiskSpace.DiskUser;
 
 import java.util.ArrayList;
 import java.util.List;
