@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /// Members end their files at different revisions, so received files overlap a member's own.
@@ -181,10 +182,15 @@ class ReceivedFilesTest {
 
     /// Ten large values, which are written four times. The last entry compacts.
     private static Replica rewriting(int index) throws IOException {
+        return rewriting(index, i -> "k" + i % 10);
+    }
+
+    private static Replica rewriting(int index, IntFunction<String> keys) throws IOException {
         var log = new ArrayList<Command>();
         for (var i = 0; i < 40; i++) {
             var put =
-                    new Operation.Put(Bytes.of("k" + i % 10), Bytes.of("v".repeat(700) + i), false);
+                    new Operation.Put(
+                            Bytes.of(keys.apply(i)), Bytes.of("v".repeat(700) + i), false);
             log.add(new Command.Execute(put, null, WorkLimits.NONE));
         }
         log.add(new Command.Compact(41));
@@ -345,6 +351,19 @@ class ReceivedFilesTest {
 
         assertThat(replica.store.upkeep().recheck()).isEmpty();
         replica.restart();
+        assertThat(replica.content()).isEqualTo(leader.content());
+    }
+
+    @Test
+    void valuesAreReadFromTheReceivedFilesForWhichTheirOwnMadeRoom() throws Exception {
+        IntFunction<String> keys = i -> i == 0 ? "cold" : "k" + i % 10;
+        var leader = rewriting(41, keys);
+        var replica = rewriting(30, keys);
+        replica.disk.limitCapacity(replica.disk.usedBytes() + 3_000);
+        replica.receiveFiles(leader);
+        replica.applyThrough(41);
+        assertThat(replica.store.upkeep().recheck()).isNotEmpty();
+
         assertThat(replica.content()).isEqualTo(leader.content());
     }
 

@@ -102,6 +102,10 @@ record FileName(long first, long last, long cleanedAt) {
         return new FileName(first, revision, cleanedAt);
     }
 
+    boolean covers(long revision) {
+        return first <= revision && revision <= last;
+    }
+
     boolean overlaps(FileName other) {
         return first <= other.last && other.first <= last;
     }

@@ -328,6 +328,9 @@ public final class RevisionFiles implements ValueSource, Closeable {
         var count = beginRead();
         try (var _ = pins.pin()) {
             var file = covering(keyValue.modRevision());
+            if (file != null && file.isMissing() && readReceived(keyValue, target)) {
+                return;
+            }
             if (file != null && read(file, keyValue, target)) {
                 return;
             }
@@ -342,6 +345,24 @@ public final class RevisionFiles implements ValueSource, Closeable {
         } finally {
             count.decrementAndGet();
         }
+    }
+
+    /// A [FileTransfer] to a full disk deletes files before their successors are in use. These are
+    /// opened for each read, since they may be deleted too, and an open file keeps its space.
+    private boolean readReceived(KeyValue wanted, ByteBuffer target) throws IOException {
+        for (var name : FileName.list(disk, FileName.RECEIVED)) {
+            if (name.covers(wanted.modRevision())) {
+                var file = RevisionFile.open(disk, name, FileName.RECEIVED);
+                try {
+                    if (read(file, wanted, target)) {
+                        return true;
+                    }
+                } finally {
+                    file.close();
+                }
+            }
+        }
+        return false;
     }
 
     private AtomicInteger beginRead() {
@@ -412,8 +433,7 @@ public final class RevisionFiles implements ValueSource, Closeable {
     }
 
     private static boolean covers(RevisionFile file, long revision) {
-        var name = file.name();
-        return name.first() <= revision && revision <= name.last();
+        return file.name().covers(revision);
     }
 
     /// The changes of the first revisions between `first` and `last`: about `changesMax` changes,
