@@ -9,6 +9,7 @@ import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.Consistency;
 import io.balsa.server.kernel.request.CallerContext;
 import io.balsa.server.kernel.request.RequestFailure;
@@ -66,11 +67,21 @@ record PreProposalCheck(
     ///
     /// @param expensiveKeys how many keys a transaction may visit, if that was too many to check
     ///   it; otherwise 0
-    private record Finding(Optional<Problem> problem, long expensiveKeys) {}
+    /// @param isInconclusive whether the check needed an unreadable value, which may be outdated
+    private record Finding(Optional<Problem> problem, long expensiveKeys, boolean isInconclusive) {
+        static final Finding INCONCLUSIVE = new Finding(Optional.empty(), 0, true);
+
+        Finding(Optional<Problem> problem, long expensiveKeys) {
+            this(problem, expensiveKeys, false);
+        }
+    }
 
     private CompletableFuture<?> check(Consistency consistency) {
-        return store.queryAsCluster(this::examine, consistency)
+        return store.queryAsCluster(replica -> examine(replica, consistency), consistency)
                 .thenCompose(finding -> {
+                    if (finding.isInconclusive) {
+                        return check(Consistency.LINEARIZABLE).thenApply(_ -> null);
+                    }
                     if (finding.expensiveKeys > 0 && command instanceof Command.Execute execute) {
                         return checkOnWorker(execute, finding.expensiveKeys)
                                 .thenCompose(this::rejectIfPresent);
@@ -81,6 +92,17 @@ record PreProposalCheck(
                             ? check(Consistency.LINEARIZABLE).thenApply(_ -> null)
                             : rejectIfPresent(finding.problem);
                 });
+    }
+
+    private Finding examine(KvStore replica, Consistency consistency) {
+        try {
+            return examine(replica);
+        } catch (ValueUnavailableException unreadable) {
+            if (consistency == Consistency.LOCAL) {
+                return Finding.INCONCLUSIVE;
+            }
+            throw unreadable;
+        }
     }
 
     private Finding examine(KvStore replica) {

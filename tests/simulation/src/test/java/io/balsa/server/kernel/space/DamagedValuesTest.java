@@ -168,6 +168,23 @@ class DamagedValuesTest {
     }
 
     @Test
+    void aLaggingMemberRejectsNoWriteForADamagedValueThatHasBeenOverwritten() throws IOException {
+        var servers = filled(3);
+        var follower = members.followers(servers).getFirst();
+        members.separate(follower);
+        damage(follower, 7);
+        new StoreClient(members, members.leader(servers)).put(key(7), "newer");
+
+        var touch = PutRequest.newBuilder().setKey(copyFromUtf8(key(7))).setIgnoreValue(true);
+        var response = KVGrpc.newFutureStub(members.channel(follower)).put(touch.build());
+        members.advance(Duration.ofMillis(100));
+        members.heal();
+
+        members.await(response);
+        assertThat(get(follower, 7)).isEqualTo("newer");
+    }
+
+    @Test
     void aMemberThatNeedsAValueWhichTheOthersHaveDroppedGetsTheirSnapshot() throws IOException {
         var servers = filled(3);
         var leader = members.leader(servers);
