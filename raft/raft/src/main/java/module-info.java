@@ -16,12 +16,15 @@ module io.balsa.raft {
 
     exports io.balsa.raft;
     exports io.balsa.raft.spi;
+    exports io.balsa.base;
+    exports io.balsa.raft.data;
+    exports io.balsa.raft.metrics;
+    exports io.balsa.raft.peer;
     exports io.balsa.base.disk to
             io.balsa.raft.rocksdb,
             io.balsa.raft.testkit;
-    exports io.balsa.base.metrics to
-            io.balsa.raft.micrometer,
-            io.balsa.raft.testkit;
+    exports io.balsa.base.net to
+            io.balsa.raft.transports;
     exports io.balsa.base.text to
             io.balsa.raft.transports;
     exports io.balsa.base.thread to
@@ -58,8 +61,7 @@ module io.balsa.raft {
             io.balsa.raft.testkit;
     exports io.balsa.raft.node.recovery to
             io.balsa.raft.micrometer;
-    exports io.balsa.raft.node.metrics to
-            io.balsa.raft.micrometer,
+    exports io.balsa.raft.node.observer to
             io.balsa.raft.testkit;
     exports io.balsa.raft.net to
             io.balsa.raft.testkit,

@@ -1,20 +1,18 @@
 package io.balsa.raft;
 
-import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.LaneRuntime;
 import io.balsa.base.thread.OpenResources;
 import io.balsa.base.time.Nanos;
 import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Timing;
+import io.balsa.raft.data.DataDirectory;
 import io.balsa.raft.host.ClusterName;
 import io.balsa.raft.host.HostSetup;
 import io.balsa.raft.host.MemberAddresses;
-import io.balsa.raft.log.directory.DataDirectory;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
-import io.balsa.raft.net.PeerAddress;
 import io.balsa.raft.net.PeerTransport;
-import io.balsa.raft.net.SharedSecret;
+import io.balsa.raft.net.SecretProofs;
 import io.balsa.raft.net.TransportOptions;
 import io.balsa.raft.net.message.EncodingTransport;
 import io.balsa.raft.net.protocol.TransportProtocol;
@@ -27,6 +25,8 @@ import io.balsa.raft.node.options.SnapshotOptions;
 import io.balsa.raft.node.options.SnapshotOptions.MergePolicy;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
+import io.balsa.raft.peer.Identity;
+import io.balsa.raft.peer.PeerAddress;
 import io.balsa.raft.spi.Transport;
 import io.balsa.tls.Credentials;
 import io.balsa.tls.TlsException;
@@ -63,7 +63,7 @@ public abstract sealed class HostBuilder<B extends HostBuilder<B>>
     private MergePolicy merges = MergePolicy.DEFAULT;
     private SnapshotTransferLimits transfers = SnapshotTransferLimits.DEFAULT;
     private @Nullable TlsFiles tls;
-    private @Nullable SharedSecret secret;
+    private @Nullable SecretProofs secret;
     private TransportProtocol protocol = new TcpProtocol();
     private @Nullable Transport transport;
     private boolean checksContracts;
@@ -265,7 +265,7 @@ public abstract sealed class HostBuilder<B extends HostBuilder<B>>
     ///
     /// @param secrets one, or the old and the new one during a rotation
     public B secret(String... secrets) {
-        secret = SharedSecret.of(secrets);
+        secret = SecretProofs.of(secrets);
         return self();
     }
 

@@ -1,8 +1,9 @@
 package io.balsa.raft;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.core.ProtocolOptions;
+import io.balsa.raft.data.DataDirectory;
 import io.balsa.raft.host.HostSetup;
 import io.balsa.raft.host.HostSetup.HostDisk;
 import io.balsa.raft.host.HostSetup.HostOptions;
@@ -10,7 +11,6 @@ import io.balsa.raft.host.MemberAddresses;
 import io.balsa.raft.host.ReplicaIds;
 import io.balsa.raft.host.RunningHost;
 import io.balsa.raft.host.SharedThreads;
-import io.balsa.raft.log.directory.DataDirectory;
 import io.balsa.raft.log.shared.SharedLog;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.net.socket.SocketTransport;

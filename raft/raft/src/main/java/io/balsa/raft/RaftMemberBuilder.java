@@ -14,7 +14,7 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.node.member.Node;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.recovery.MemberRecovery;
 import io.balsa.raft.node.snapshot.SnapshotArchive;

@@ -91,13 +91,18 @@ class PartsTest {
                                             Snapshotting.class,
                                             StateView.class,
                                             StateDigest.class)),
-                    resideInAnyPackage("io.balsa.raft.log..", "io.balsa.raft.rocksdb"),
                     resideInAnyPackage(
+                            "io.balsa.raft.data", "io.balsa.raft.log..", "io.balsa.raft.rocksdb"),
+                    resideInAnyPackage(
+                            "io.balsa.raft.peer",
                             "io.balsa.raft.net..",
                             "io.balsa.raft.transport.v1",
                             "io.balsa.raft.grpc",
                             "io.balsa.raft.http"),
-                    resideInAnyPackage("io.balsa.raft", "io.balsa.raft.node..")
+                    resideInAnyPackage(
+                                    "io.balsa.raft",
+                                    "io.balsa.raft.metrics",
+                                    "io.balsa.raft.node..")
                             .and(DescribedPredicate.not(BUILDERS.or(hostApi()))),
                     resideInAnyPackage("io.balsa.raft.host..").or(hostApi()),
                     BUILDERS.or(resideInAnyPackage("io.balsa.raft.micrometer")));

@@ -15,7 +15,11 @@ import java.util.Set;
 /// Checks that the protocol core depends only on its inputs.
 class PureCoreTest {
     private static final JavaClasses CORE =
-            Classes.BALSA.that(resideInAnyPackage("io.balsa.raft.core..", "io.balsa.raft.model.."));
+            Classes.BALSA.that(
+                    resideInAnyPackage(
+                            "io.balsa.base.check",
+                            "io.balsa.raft.core..",
+                            "io.balsa.raft.model.."));
 
     /// These methods create sets and maps whose order differs from one run to the next.
     private static final Set<String> SALTED = Set.of("of", "ofEntries", "entry", "copyOf");
@@ -26,6 +30,7 @@ class PureCoreTest {
                 .should()
                 .onlyDependOnClassesThat(
                         resideInAnyPackage(
+                                "io.balsa.base.check",
                                 "io.balsa.raft.core",
                                 "io.balsa.raft.model",
                                 "java.lang",

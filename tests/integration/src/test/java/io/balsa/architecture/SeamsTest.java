@@ -20,12 +20,14 @@ class SeamsTest {
             Classes.BALSA.that(
                     resideInAnyPackage(
                             "io.balsa.base.disk..",
-                            "io.balsa.base.metrics..",
+                            "io.balsa.base",
                             "io.balsa.base.thread..",
                             "io.balsa.base.time..",
                             "io.balsa.raft.core..",
                             "io.balsa.raft.model..",
                             "io.balsa.raft.spi..",
+                            "io.balsa.raft.data..",
+                            "io.balsa.raft.metrics..",
                             "io.balsa.raft.log..",
                             "io.balsa.raft.node..",
                             "io.balsa.kv.store.."));
@@ -78,7 +80,7 @@ class SeamsTest {
                                 "io.balsa.base.disk.FileStatus",
                                 "io.balsa.base.disk.DirectFile",
                                 "io.balsa.base.disk.NoSpace",
-                                "io.balsa.raft.log.directory.DataDirectory",
+                                "io.balsa.raft.data.DataDirectory",
                                 "io.balsa.base.disk.WindowsDisk",
                                 // The files of the application, which are real in the simulator
                                 // too.

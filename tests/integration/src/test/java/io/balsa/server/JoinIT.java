@@ -3,7 +3,7 @@ package io.balsa.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.raft.log.directory.DataDirectory;
+import io.balsa.raft.data.DataDirectory;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.testkit.TestCluster;

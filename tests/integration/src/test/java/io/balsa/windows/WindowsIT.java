@@ -3,7 +3,7 @@ package io.balsa.windows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.base.disk.DiskFile;
+import io.balsa.base.DiskFile;
 import io.balsa.base.disk.FileDisk;
 import io.balsa.embedded.EmbeddedMember;
 import io.balsa.junit.BalsaCluster;

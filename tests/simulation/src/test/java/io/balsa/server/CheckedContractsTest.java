@@ -13,7 +13,7 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.member.Node;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogWrite;
 import io.balsa.server.main.startup.Wiring;

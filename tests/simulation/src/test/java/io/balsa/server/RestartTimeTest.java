@@ -2,7 +2,7 @@ package io.balsa.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.node.metrics.RaftCounter;
+import io.balsa.raft.metrics.RaftCounter;
 import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.junit.jupiter.api.Tag;

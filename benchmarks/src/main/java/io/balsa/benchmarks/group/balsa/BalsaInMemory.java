@@ -1,7 +1,7 @@
 package io.balsa.benchmarks.group.balsa;
 
+import io.balsa.base.LaneRuntime;
 import io.balsa.base.thread.ExecutorRuntime;
-import io.balsa.base.thread.LaneRuntime;
 import io.balsa.benchmarks.group.contender.Contender;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.net.PeerTransport;

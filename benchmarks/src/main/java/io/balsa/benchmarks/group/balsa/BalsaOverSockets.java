@@ -2,17 +2,17 @@ package io.balsa.benchmarks.group.balsa;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.LaneRuntime;
 import io.balsa.base.disk.FileDisk;
-import io.balsa.base.thread.LaneRuntime;
 import io.balsa.base.thread.ThreadRuntime;
 import io.balsa.benchmarks.group.contender.Contender;
 import io.balsa.benchmarks.group.contender.KeyValueTable;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.PeerAddress;
 import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.net.socket.SocketTransport;
+import io.balsa.raft.peer.PeerAddress;
 import io.balsa.raft.spi.LogStore;
 
 import java.io.IOException;

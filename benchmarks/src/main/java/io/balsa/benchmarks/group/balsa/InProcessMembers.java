@@ -1,6 +1,6 @@
 package io.balsa.benchmarks.group.balsa;
 
-import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.LaneRuntime;
 import io.balsa.base.thread.ThreadRuntime;
 import io.balsa.benchmarks.group.contender.Contender;
 import io.balsa.raft.RequestOptions;
@@ -13,7 +13,7 @@ import io.balsa.raft.model.Role;
 import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.member.Node;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 import io.balsa.raft.spi.LogStore;
 
 import org.jspecify.annotations.Nullable;

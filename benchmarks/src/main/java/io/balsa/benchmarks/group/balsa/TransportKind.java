@@ -2,11 +2,11 @@ package io.balsa.benchmarks.group.balsa;
 
 import io.balsa.raft.grpc.GrpcProtocol;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
-import io.balsa.raft.net.PeerAddress;
 import io.balsa.raft.net.TransportOptions;
 import io.balsa.raft.net.socket.SocketTransport;
 import io.balsa.raft.net.tcp.TcpProtocol;
+import io.balsa.raft.peer.Identity;
+import io.balsa.raft.peer.PeerAddress;
 
 import java.io.IOException;
 import java.util.Map;

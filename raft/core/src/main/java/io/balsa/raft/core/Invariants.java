@@ -1,6 +1,6 @@
 package io.balsa.raft.core;
 
-import static io.balsa.raft.core.Check.check;
+import static io.balsa.base.check.Check.check;
 
 /// The invariants that must hold for a member after every step.
 final class Invariants {

@@ -1,6 +1,6 @@
 package io.balsa.raft.core;
 
-import static io.balsa.raft.core.Check.check;
+import static io.balsa.base.check.Check.check;
 
 import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.EntryId;

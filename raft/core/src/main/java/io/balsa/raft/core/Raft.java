@@ -1,5 +1,6 @@
 package io.balsa.raft.core;
 
+import io.balsa.base.check.Check;
 import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.EntryId;

@@ -3,6 +3,7 @@ package io.balsa.raft.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.base.check.Check;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 

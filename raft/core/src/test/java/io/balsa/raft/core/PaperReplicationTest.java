@@ -7,6 +7,7 @@ import static io.balsa.raft.core.LoneMember.slice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.base.check.Check;
 import io.balsa.raft.core.Message.AppendEntries;
 import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.Conflict;

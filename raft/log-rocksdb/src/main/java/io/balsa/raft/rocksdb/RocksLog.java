@@ -1,12 +1,12 @@
 package io.balsa.raft.rocksdb;
 
-import static io.balsa.raft.core.Check.check;
+import static io.balsa.base.check.Check.check;
 
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.base.disk.FileDisk;
+import io.balsa.raft.data.DataDirectory;
 import io.balsa.raft.log.MembershipFormat;
-import io.balsa.raft.log.directory.DataDirectory;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.LogSlice;
 import io.balsa.raft.model.MembershipEntry;

@@ -2,14 +2,14 @@ package io.balsa.raft.micrometer;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.base.metrics.Histogram;
+import io.balsa.base.Histogram;
 import io.balsa.raft.RaftNode;
 import io.balsa.raft.Subscription;
+import io.balsa.raft.metrics.EntryStage;
+import io.balsa.raft.metrics.RaftCounter;
+import io.balsa.raft.metrics.RaftGauge;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.member.Node;
-import io.balsa.raft.node.metrics.EntryStage;
-import io.balsa.raft.node.metrics.RaftCounter;
-import io.balsa.raft.node.metrics.RaftGauge;
 import io.balsa.raft.node.recovery.RepairingMember;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;

@@ -17,7 +17,7 @@ import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.member.Node;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 import io.balsa.raft.node.options.NodeLimits;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.MeterRegistry;

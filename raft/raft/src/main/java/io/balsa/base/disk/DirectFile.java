@@ -4,6 +4,8 @@ import static java.nio.file.StandardOpenOption.DSYNC;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.balsa.base.DiskFile;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.EOFException;
@@ -23,9 +25,6 @@ import java.util.List;
 /// A disk writes whole pages, so the other bytes of a page are rewritten unchanged. The page cache
 /// does the same, so the behavior in a crash is identical.
 final class DirectFile implements DiskFile {
-    /// Sizes, positions and buffers must be multiples of this.
-    static final int PAGE_BYTES = 4096;
-
     private static final int BUFFER_BYTES = 1 << 20;
     private static final byte[] ZEROS = new byte[PAGE_BYTES];
     private static final @Nullable OpenOption DIRECT = direct();

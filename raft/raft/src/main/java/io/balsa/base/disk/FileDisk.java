@@ -9,7 +9,10 @@ import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.log.directory.DataDirectory;
+import io.balsa.base.Disk;
+import io.balsa.base.DiskFile;
+import io.balsa.base.GrowingFile;
+import io.balsa.raft.data.DataDirectory;
 import io.balsa.raft.spi.DiskFullException;
 
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,9 @@
 package io.balsa.base.disk;
 
+import io.balsa.base.Disk;
+import io.balsa.base.DiskFile;
+import io.balsa.base.GrowingFile;
+
 import java.io.EOFException;
 import java.io.FileNotFoundException;
 import java.io.IOException;

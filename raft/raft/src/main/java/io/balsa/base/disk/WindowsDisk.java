@@ -1,5 +1,9 @@
 package io.balsa.base.disk;
 
+import io.balsa.base.Disk;
+import io.balsa.base.DiskFile;
+import io.balsa.base.GrowingFile;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.Closeable;

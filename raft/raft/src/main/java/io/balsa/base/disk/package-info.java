@@ -1,6 +1,6 @@
-/// Files, as the log, the snapshots and the store use them.
+/// The real disk and one in memory, and helpers for any [io.balsa.base.Disk].
 ///
-/// Start with [Disk]. The simulator replaces it.
+/// Start with [FileDisk].
 @NullMarked
 package io.balsa.base.disk;
 

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.balsa.base.LaneRuntime;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.FilterInputStream;

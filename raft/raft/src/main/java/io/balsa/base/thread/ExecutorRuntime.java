@@ -2,6 +2,9 @@ package io.balsa.base.thread;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.balsa.base.Lane;
+import io.balsa.base.LaneRuntime;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

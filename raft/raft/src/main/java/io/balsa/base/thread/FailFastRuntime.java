@@ -1,5 +1,8 @@
 package io.balsa.base.thread;
 
+import io.balsa.base.Lane;
+import io.balsa.base.LaneRuntime;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;

@@ -1,5 +1,8 @@
 package io.balsa.base.thread;
 
+import io.balsa.base.Lane;
+import io.balsa.base.LaneRuntime;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

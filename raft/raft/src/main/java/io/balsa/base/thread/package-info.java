@@ -1,6 +1,6 @@
-/// Threads and the clock, and the boundary around application code.
+/// Real threads, and the boundary around application code.
 ///
-/// Start with [LaneRuntime]. A process uses [ThreadRuntime], and the simulator has its own.
+/// Start with [ThreadRuntime] and [Callbacks].
 @NullMarked
 package io.balsa.base.thread;
 

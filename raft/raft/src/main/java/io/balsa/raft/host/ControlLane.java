@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.balsa.base.Lane;
+import io.balsa.base.LaneRuntime;
 import io.balsa.base.thread.Callbacks;
-import io.balsa.base.thread.Lane;
-import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.model.GroupId;
 

@@ -1,7 +1,7 @@
 package io.balsa.raft.host;
 
-import io.balsa.base.thread.Lane;
-import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.Lane;
+import io.balsa.base.LaneRuntime;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.balsa.raft.host;
 
-import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.LaneRuntime;
 import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.limit.Permits;
 import io.balsa.raft.node.space.SharedDisk;

@@ -1,7 +1,7 @@
 package io.balsa.raft.host;
 
-import io.balsa.base.disk.Disk;
-import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.Disk;
+import io.balsa.base.LaneRuntime;
 import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateMachines;

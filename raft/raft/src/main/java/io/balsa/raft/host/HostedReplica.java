@@ -2,8 +2,8 @@ package io.balsa.raft.host;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.base.thread.Lane;
-import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.Lane;
+import io.balsa.base.LaneRuntime;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.Subscription;
 import io.balsa.raft.core.Message;
@@ -18,7 +18,7 @@ import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.MemberLogger;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.member.Node;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;

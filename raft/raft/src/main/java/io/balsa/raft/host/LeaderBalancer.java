@@ -2,7 +2,7 @@ package io.balsa.raft.host;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.base.thread.Lane;
+import io.balsa.base.Lane;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.core.Timing;

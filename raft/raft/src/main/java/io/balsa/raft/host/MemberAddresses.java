@@ -4,7 +4,7 @@ import static java.util.Collections.unmodifiableSortedMap;
 
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.net.PeerAddress;
+import io.balsa.raft.peer.PeerAddress;
 
 import java.util.Map;
 import java.util.Set;

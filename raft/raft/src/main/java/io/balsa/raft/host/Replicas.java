@@ -17,13 +17,13 @@ import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.shared.SharedLog;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.metrics.RaftCounters;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.node.machine.StateMachineAdapter;
-import io.balsa.raft.node.metrics.RaftCounters;
 import io.balsa.raft.node.snapshot.SnapshotArchive;
 import io.balsa.raft.spi.CorruptLogException;
 

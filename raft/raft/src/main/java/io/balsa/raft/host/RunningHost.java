@@ -3,10 +3,11 @@ package io.balsa.raft.host;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.balsa.base.Lane;
+import io.balsa.base.LaneRuntime;
+import io.balsa.base.disk.SmallFiles;
 import io.balsa.base.thread.Callbacks;
 import io.balsa.base.thread.FailFastRuntime;
-import io.balsa.base.thread.Lane;
-import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.HostStatus;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftHost;
@@ -14,17 +15,16 @@ import io.balsa.raft.RaftNode;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.Subscription;
 import io.balsa.raft.log.repair.CommitRecord;
-import io.balsa.raft.log.repair.EvidenceFiles;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.shared.SharedLog;
+import io.balsa.raft.metrics.RaftCounters;
 import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.net.PeerAddress;
 import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.net.PeerTransport;
-import io.balsa.raft.node.metrics.RaftCounters;
+import io.balsa.raft.peer.PeerAddress;
 import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.raft.spi.DiskSpace;
 
@@ -116,7 +116,7 @@ public final class RunningHost<R> implements RaftHost<R> {
 
     private static <R> RunningHost<R> start(HostSetup<R> setup) throws IOException {
         var environment = setup.environment();
-        var record = new CommitRecord(new EvidenceFiles(environment.disk().directory("recovery")));
+        var record = new CommitRecord(new SmallFiles(environment.disk().directory("recovery")));
         var files = environment.disk().directory("log");
         if (setup.hosts().size() == 1
                 && record.committed().index() > 0

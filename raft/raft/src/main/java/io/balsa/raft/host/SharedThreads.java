@@ -1,9 +1,9 @@
 package io.balsa.raft.host;
 
+import io.balsa.base.Lane;
+import io.balsa.base.LaneRuntime;
 import io.balsa.base.thread.ElasticPool;
 import io.balsa.base.thread.ExecutorRuntime;
-import io.balsa.base.thread.Lane;
-import io.balsa.base.thread.LaneRuntime;
 import io.balsa.base.thread.ThreadRuntime;
 
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.balsa.raft.host;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 

@@ -1,6 +1,6 @@
 package io.balsa.raft.net;
 
-import static io.balsa.raft.core.Check.check;
+import static io.balsa.base.check.Check.check;
 
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.core.Charter;

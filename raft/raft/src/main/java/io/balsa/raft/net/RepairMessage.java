@@ -1,6 +1,6 @@
 package io.balsa.raft.net;
 
-import io.balsa.raft.log.repair.Inventory;
+import io.balsa.raft.data.Inventory;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.spi.Entry;

@@ -1,5 +1,7 @@
 package io.balsa.raft.net;
 
+import io.balsa.raft.peer.PeerAddress;
+import io.balsa.raft.peer.PeerListener;
 import io.balsa.tls.Credentials;
 
 import org.jspecify.annotations.Nullable;
@@ -25,7 +27,7 @@ public record TransportOptions(
         TransportLimits limits,
         TransportTiming timing,
         @Nullable Credentials credentials,
-        @Nullable SharedSecret secret,
+        @Nullable SecretProofs secret,
         Function<PeerAddress, List<PeerListener>> listenersAt) {
     /// The defaults, without TLS.
     public static final TransportOptions DEFAULT =
@@ -49,7 +51,7 @@ public record TransportOptions(
     }
 
     /// A copy with a shared secret.
-    public TransportOptions with(SharedSecret secret) {
+    public TransportOptions with(SecretProofs secret) {
         return new TransportOptions(limits, timing, credentials, secret, listenersAt);
     }
 

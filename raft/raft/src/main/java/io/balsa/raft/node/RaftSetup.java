@@ -1,6 +1,6 @@
 package io.balsa.raft.node;
 
-import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.LaneRuntime;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.ProtocolOptions;
@@ -12,7 +12,7 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.machine.CheckedStateMachine;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.options.SnapshotOptions;
 import io.balsa.raft.node.space.SharedDisk;

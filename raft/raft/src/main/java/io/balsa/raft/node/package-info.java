@@ -21,7 +21,7 @@
 @NullMarked
 package io.balsa.raft.node;
 
-import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.LaneRuntime;
 import io.balsa.raft.net.PeerTransport;
 
 import org.jspecify.annotations.NullMarked;

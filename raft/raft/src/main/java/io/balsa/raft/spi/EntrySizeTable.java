@@ -1,6 +1,6 @@
 package io.balsa.raft.spi;
 
-import static io.balsa.raft.core.Check.check;
+import static io.balsa.base.check.Check.check;
 
 import java.util.ArrayList;
 import java.util.Arrays;

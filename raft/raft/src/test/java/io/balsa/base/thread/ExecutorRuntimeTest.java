@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.base.Lane;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.node.LocalGroup;
 import io.balsa.raft.node.member.Node;

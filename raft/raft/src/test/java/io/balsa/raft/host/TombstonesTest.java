@@ -3,7 +3,7 @@ package io.balsa.raft.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.base.disk.FileDisk;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;

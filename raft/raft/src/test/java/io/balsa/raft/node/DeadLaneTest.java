@@ -7,7 +7,7 @@ import io.balsa.base.thread.FailFastRuntime;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.node.member.Node;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -3,7 +3,7 @@ package io.balsa.raft.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.LaneRuntime;
 import io.balsa.base.thread.ThreadRuntime;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.StateMachine;
@@ -14,7 +14,7 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.node.member.Node;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.spi.LogStore;
 

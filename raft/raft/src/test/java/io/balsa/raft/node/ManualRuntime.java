@@ -1,10 +1,10 @@
 package io.balsa.raft.node;
 
-import io.balsa.base.thread.Lane;
-import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.Lane;
+import io.balsa.base.LaneRuntime;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 import io.balsa.raft.spi.LogStore;
 
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.balsa.raft.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.base.LaneRuntime;
 import io.balsa.base.disk.FileDisk;
-import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.SnapshotMetadata;
@@ -16,7 +16,7 @@ import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.node.member.Node;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 import io.balsa.raft.node.options.SnapshotOptions;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.spi.Entry;

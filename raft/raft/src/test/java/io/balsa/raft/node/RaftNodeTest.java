@@ -22,7 +22,7 @@ import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.node.machine.CheckedStateMachine;
 import io.balsa.raft.node.member.Node;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.spi.Entry;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.base.disk.MemoryDisk;
-import io.balsa.raft.node.space.DiskUser;
+import io.balsa.raft.data.DiskUser;
 import io.balsa.raft.node.space.SharedDisk;
 
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.balsa.base.text.PrintableText;
-import io.balsa.raft.net.PeerAddress;
 import io.balsa.raft.net.protocol.CloseReason;
 import io.balsa.raft.net.protocol.ConnectionPreface;
 import io.balsa.raft.net.protocol.Disconnect;
@@ -17,6 +16,7 @@ import io.balsa.raft.net.protocol.TransportProtocol;
 import io.balsa.raft.net.protocol.TransportProtocol.FrameStream;
 import io.balsa.raft.net.protocol.TransportProtocol.OutboundStream;
 import io.balsa.raft.net.protocol.TransportProtocol.StreamListener;
+import io.balsa.raft.peer.PeerAddress;
 import io.balsa.tls.TlsFailures;
 import io.balsa.tls.netty.NettyTls;
 import io.grpc.CallOptions;

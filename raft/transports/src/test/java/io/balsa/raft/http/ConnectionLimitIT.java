@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
-import io.balsa.raft.net.PeerAddress;
 import io.balsa.raft.net.TransportOptions;
 import io.balsa.raft.net.TransportOptions.TransportLimits;
 import io.balsa.raft.net.TransportOptions.TransportTiming;
+import io.balsa.raft.peer.Identity;
+import io.balsa.raft.peer.PeerAddress;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.testkit.network.Mailbox;
 

@@ -3,10 +3,10 @@ package io.balsa.raft.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
-import io.balsa.raft.net.PeerAddress;
 import io.balsa.raft.net.TransportOptions;
 import io.balsa.raft.net.socket.SocketTransport;
+import io.balsa.raft.peer.Identity;
+import io.balsa.raft.peer.PeerAddress;
 
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;

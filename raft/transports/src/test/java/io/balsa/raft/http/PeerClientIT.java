@@ -8,12 +8,12 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import com.google.protobuf.ByteString;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
-import io.balsa.raft.net.PeerAddress;
-import io.balsa.raft.net.PeerListener;
-import io.balsa.raft.net.SharedSecret;
+import io.balsa.raft.net.SecretProofs;
 import io.balsa.raft.net.TransportOptions;
-import io.balsa.raft.net.socket.PeerClient;
+import io.balsa.raft.net.socket.SocketClient;
+import io.balsa.raft.peer.Identity;
+import io.balsa.raft.peer.PeerAddress;
+import io.balsa.raft.peer.PeerListener;
 
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,8 +28,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 @Timeout(120)
 class PeerClientIT {
     private static final TransportOptions OPEN = TransportOptions.DEFAULT;
-    private static final TransportOptions SECRET = OPEN.with(SharedSecret.of("0123456789abcdef"));
-    private static final TransportOptions OTHER = OPEN.with(SharedSecret.of("fedcba9876543210"));
+    private static final TransportOptions SECRET = OPEN.with(SecretProofs.of("0123456789abcdef"));
+    private static final TransportOptions OTHER = OPEN.with(SecretProofs.of("fedcba9876543210"));
 
     private final AtomicInteger executions = new AtomicInteger();
 
@@ -72,7 +72,7 @@ class PeerClientIT {
             throws IOException {
         var plaintext = new PeerListener(PeerAddress.parse("127.0.0.1:0"), false, false);
         try (var member = kind.open(new Identity(1, MemberId.of(1)), Map.of(), ofMember);
-                var client = new PeerClient(kind.protocol(), plaintext, ofCaller)) {
+                var client = new SocketClient(kind.protocol(), plaintext, ofCaller)) {
             member.serve((request, _) -> {
                 executions.incrementAndGet();
                 return new CompletableFuture<ByteString>()

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
-import io.balsa.raft.net.PeerAddress;
-import io.balsa.raft.net.SharedSecret;
+import io.balsa.raft.net.SecretProofs;
 import io.balsa.raft.net.TransportOptions;
 import io.balsa.raft.net.socket.SocketTransport;
+import io.balsa.raft.peer.Identity;
+import io.balsa.raft.peer.PeerAddress;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.testkit.network.Mailbox;
 
@@ -38,20 +38,20 @@ class SharedSecretIT {
     @ParameterizedTest
     @EnumSource
     void acceptsAMemberWithTheSecret(TransportKind carrier) throws IOException {
-        expectDelivered(carrier, SharedSecret.of(OLD), SharedSecret.of(OLD));
+        expectDelivered(carrier, SecretProofs.of(OLD), SecretProofs.of(OLD));
     }
 
     @ParameterizedTest
     @EnumSource
     void acceptsBothSecretsDuringRotation(TransportKind carrier) throws IOException {
-        expectDelivered(carrier, SharedSecret.of(OLD), SharedSecret.of(NEW, OLD));
-        expectDelivered(carrier, SharedSecret.of(OLD, NEW), SharedSecret.of(NEW));
+        expectDelivered(carrier, SecretProofs.of(OLD), SecretProofs.of(NEW, OLD));
+        expectDelivered(carrier, SecretProofs.of(OLD, NEW), SecretProofs.of(NEW));
     }
 
     @ParameterizedTest
     @EnumSource
     void rejectsAMemberWithAnotherSecret(TransportKind carrier) throws IOException {
-        expectRejected(carrier, SharedSecret.of(OLD), SharedSecret.of(NEW));
+        expectRejected(carrier, SecretProofs.of(OLD), SecretProofs.of(NEW));
 
         lines.await("member 2 does not know the shared secret of member 1", "give all members");
     }
@@ -59,7 +59,7 @@ class SharedSecretIT {
     @ParameterizedTest
     @EnumSource
     void rejectsAMemberWithoutASecretAndBothLogIt(TransportKind carrier) throws IOException {
-        expectRejected(carrier, null, SharedSecret.of(NEW));
+        expectRejected(carrier, null, SecretProofs.of(NEW));
 
         lines.await("member 2 at", "member 1 has no shared secret, and member 2 has one");
         lines.await("was rejected", "member 1 has no shared secret, and member 2 has one");
@@ -68,12 +68,12 @@ class SharedSecretIT {
     @ParameterizedTest
     @EnumSource
     void distrustsAMemberThatRequiresNoSecret(TransportKind carrier) throws IOException {
-        expectRejected(carrier, SharedSecret.of(OLD), null);
+        expectRejected(carrier, SecretProofs.of(OLD), null);
 
         lines.await("member 2 at", "member 2 has no shared secret, and member 1 has one");
     }
 
-    private void expectDelivered(TransportKind carrier, SharedSecret ofOne, SharedSecret ofTwo)
+    private void expectDelivered(TransportKind carrier, SecretProofs ofOne, SecretProofs ofTwo)
             throws IOException {
         try (var two = open(carrier, TWO, Map.of(), ofTwo);
                 var one = open(carrier, ONE, Map.of(TWO, at(two)), ofOne)) {
@@ -92,7 +92,7 @@ class SharedSecretIT {
     }
 
     private void expectRejected(
-            TransportKind carrier, @Nullable SharedSecret ofOne, @Nullable SharedSecret ofTwo)
+            TransportKind carrier, @Nullable SecretProofs ofOne, @Nullable SecretProofs ofTwo)
             throws IOException {
         try (var two = open(carrier, TWO, Map.of(), ofTwo)) {
             two.join(GroupId.FIRST, mailbox);
@@ -118,7 +118,7 @@ class SharedSecretIT {
             TransportKind carrier,
             MemberId member,
             Map<MemberId, PeerAddress> others,
-            @Nullable SharedSecret secret)
+            @Nullable SecretProofs secret)
             throws IOException {
         var options = TransportOptions.DEFAULT;
         return carrier.open(

@@ -1,6 +1,6 @@
 package io.balsa.server.features;
 
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.api.metrics.Exposition;
 import io.balsa.server.port.ClientPort.Handlers;

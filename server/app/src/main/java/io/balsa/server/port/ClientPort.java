@@ -3,7 +3,7 @@ package io.balsa.server.port;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.balsa.raft.net.protocol.SocketFamily;
+import io.balsa.base.net.SocketFamily;
 import io.balsa.server.kernel.request.RequestMemory.CallClassifier;
 import io.balsa.server.kernel.runtime.memory.Ledger;
 import io.balsa.server.port.grpc.CallCounts;

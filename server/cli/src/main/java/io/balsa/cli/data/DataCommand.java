@@ -2,9 +2,9 @@ package io.balsa.cli.data;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.base.disk.Disk;
-import io.balsa.base.disk.DiskFile;
-import io.balsa.base.disk.GrowingFile;
+import io.balsa.base.Disk;
+import io.balsa.base.DiskFile;
+import io.balsa.base.GrowingFile;
 import io.balsa.base.text.PrintableText;
 import io.balsa.cli.snapshot.SnapshotSummary;
 import io.balsa.cli.terminal.CommandLineFailure;
@@ -17,15 +17,15 @@ import io.balsa.kv.store.codec.CommandReader;
 import io.balsa.kv.store.codec.CommandReader.MalformedCommandException;
 import io.balsa.kv.store.files.RevisionFileReport;
 import io.balsa.kv.store.snapshot.StateRestoration;
+import io.balsa.raft.data.CorruptSnapshotException;
+import io.balsa.raft.data.DataDirectory;
 import io.balsa.raft.log.MembershipFormat;
-import io.balsa.raft.log.directory.DataDirectory;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
-import io.balsa.raft.log.segment.SegmentReport;
+import io.balsa.raft.log.segment.SegmentCheck;
 import io.balsa.raft.log.segment.SegmentedLog;
-import io.balsa.raft.log.snapshot.CorruptSnapshotException;
-import io.balsa.raft.log.snapshot.file.SnapshotReport;
+import io.balsa.raft.log.snapshot.file.SnapshotCheck;
 import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;
@@ -156,7 +156,7 @@ public final class DataCommand {
 
     private String segments(Disks disks, ArrayNode json) throws IOException {
         var segments = disks.logs.segments();
-        var names = SegmentReport.files(segments);
+        var names = SegmentCheck.files(segments);
         var done = new AtomicInteger();
         return progress()
                 .during(
@@ -165,7 +165,7 @@ public final class DataCommand {
                             var files = new Table("file", "entries", "from", "to", "state");
                             var places = new StringBuilder();
                             for (var name : names) {
-                                var report = SegmentReport.of(segments, name);
+                                var report = SegmentCheck.of(segments, name);
                                 files.row(columns(report));
                                 add(json, "log", report.file(), report.corruption());
                                 report.corruption()
@@ -185,7 +185,7 @@ public final class DataCommand {
                 progress()
                         .during(
                                 () -> read.step("checking snapshots"),
-                                () -> SnapshotReport.of(disk));
+                                () -> SnapshotCheck.of(disk));
         var text = new StringBuilder();
         for (var report : reports) {
             add(json, "snapshot", report.file(), report.corruption());
@@ -228,7 +228,7 @@ public final class DataCommand {
         corruption.forEach(json.putArray("corruption")::add);
     }
 
-    private static String[] columns(SegmentReport file) {
+    private static String[] columns(SegmentCheck file) {
         return new String[] {
             file.file(),
             "%,d".formatted(file.entries()),

@@ -1,6 +1,6 @@
 package io.balsa.kv.store;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.base.disk.MemoryDisk;
 import io.balsa.kv.store.auth.AuthChange;
 import io.balsa.kv.store.auth.AuthEdit;
@@ -81,7 +81,7 @@ import io.balsa.raft.Incremental;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;
-import io.balsa.raft.log.directory.DataDirectory;
+import io.balsa.raft.data.DataDirectory;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.machine.Repairable;

@@ -14,7 +14,7 @@ import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.kv.store.mvcc.KeyChangeLog.CompactedRevisionException;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 import io.balsa.raft.spi.Entry;
 import io.balsa.simulator.world.World;
 

@@ -1,6 +1,6 @@
 package io.balsa.simulator.world;
 
-import io.balsa.base.thread.Lane;
+import io.balsa.base.Lane;
 import io.balsa.raft.testkit.world.SimulatedRuntime;
 import io.balsa.server.kernel.runtime.Scheduler;
 import io.balsa.server.kernel.runtime.ServiceRuntime;

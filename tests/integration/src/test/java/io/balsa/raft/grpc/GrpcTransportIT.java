@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
-import io.balsa.raft.net.PeerAddress;
 import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.net.PeerTransport.Link;
 import io.balsa.raft.net.PeerTransport.Receiver;
 import io.balsa.raft.net.TransportOptions;
 import io.balsa.raft.net.socket.SocketTransport;
+import io.balsa.raft.peer.Identity;
+import io.balsa.raft.peer.PeerAddress;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.testkit.network.Mailbox;
 import io.grpc.Status;

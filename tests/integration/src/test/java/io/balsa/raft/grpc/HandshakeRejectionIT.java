@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
-import io.balsa.raft.net.PeerAddress;
 import io.balsa.raft.net.socket.SocketTransport;
+import io.balsa.raft.peer.Identity;
+import io.balsa.raft.peer.PeerAddress;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.testkit.network.Mailbox;
 import io.balsa.raft.transport.v1.Wire.Envelope;

@@ -4,8 +4,8 @@ import static io.balsa.raft.testkit.contract.Polling.until;
 
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
 import io.balsa.raft.net.socket.SocketTransport;
+import io.balsa.raft.peer.Identity;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.testkit.network.Mailbox;
 

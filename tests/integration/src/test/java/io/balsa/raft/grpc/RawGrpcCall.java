@@ -3,8 +3,8 @@ package io.balsa.raft.grpc;
 import static io.balsa.raft.testkit.contract.Polling.until;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
 import io.balsa.raft.net.protocol.OutboundFrame;
+import io.balsa.raft.peer.Identity;
 import io.balsa.raft.transport.v1.Wire;
 import io.balsa.raft.transport.v1.Wire.Frame;
 import io.balsa.raft.transport.v1.Wire.Hello;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftHost;
 import io.balsa.raft.RaftNode;
@@ -14,7 +14,7 @@ import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.host.HostSetup.HostOptions;
-import io.balsa.raft.log.segment.SegmentReport;
+import io.balsa.raft.log.segment.SegmentCheck;
 import io.balsa.raft.micrometer.HostMeters;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.LogTrust;
@@ -590,7 +590,7 @@ class RaftHostTest {
         var log = sole.machine().disk().directory("log");
         sole.crash();
         sole.machine().disk().powerOn();
-        var last = SegmentReport.files(log).getLast();
+        var last = SegmentCheck.files(log).getLast();
         sole.machine().disk().flipBit("log/" + last, 8 * byteOfLastRecord(log, last));
         cluster.onCorrupted(id(1));
 

@@ -2,7 +2,7 @@ package io.balsa.verification.host;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftHost;

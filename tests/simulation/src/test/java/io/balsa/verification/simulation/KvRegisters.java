@@ -1,6 +1,6 @@
 package io.balsa.verification.simulation;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.codec.CommandFormat;

@@ -2,7 +2,7 @@ package io.balsa.verification.space;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.server.VirtualMembers;

@@ -1,6 +1,6 @@
 package io.balsa.verification.space;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.RaftNode;
 import io.balsa.raft.core.Limits;

@@ -7,7 +7,7 @@ import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.member.Node;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.recovery.MemberRecovery;
 import io.balsa.raft.node.space.SharedDisk;

@@ -2,7 +2,7 @@ package io.balsa.verification.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.KeyRange;

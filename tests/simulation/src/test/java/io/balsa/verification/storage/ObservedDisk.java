@@ -1,8 +1,8 @@
 package io.balsa.verification.storage;
 
-import io.balsa.base.disk.Disk;
-import io.balsa.base.disk.DiskFile;
-import io.balsa.base.disk.GrowingFile;
+import io.balsa.base.Disk;
+import io.balsa.base.DiskFile;
+import io.balsa.base.GrowingFile;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

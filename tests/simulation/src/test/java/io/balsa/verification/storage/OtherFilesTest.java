@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.balsa.base.disk.Disk;
-import io.balsa.base.disk.DiskFile;
+import io.balsa.base.Disk;
+import io.balsa.base.DiskFile;
+import io.balsa.base.disk.TolerantDisk;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.files.OtherFiles;
-import io.balsa.kv.store.files.TolerantDisk;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.Operation;

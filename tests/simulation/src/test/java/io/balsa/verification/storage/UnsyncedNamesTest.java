@@ -2,7 +2,7 @@ package io.balsa.verification.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.log.directory.DataDirectory;
+import io.balsa.raft.data.DataDirectory;
 import io.balsa.raft.model.MemberId;
 
 import jdk.jfr.Recording;

@@ -1,6 +1,6 @@
 package io.balsa.raft.log.directory;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.LogSlice;
 

@@ -1,6 +1,4 @@
-/// The data directory of a member or a host: its lock, its owner, and its quarantined files.
-///
-/// Start with [DataDirectory].
+/// The corrupt files that a repair has set aside.
 @NullMarked
 package io.balsa.raft.log.directory;
 

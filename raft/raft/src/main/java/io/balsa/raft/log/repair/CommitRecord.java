@@ -2,8 +2,9 @@ package io.balsa.raft.log.repair;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.base.disk.GrowingFile;
+import io.balsa.base.GrowingFile;
 import io.balsa.base.disk.MemoryDisk;
+import io.balsa.base.disk.SmallFiles;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.LogStore;
 
@@ -35,7 +36,7 @@ public final class CommitRecord {
     private static final int BATCH_BYTES = 1 << 20;
     private static final int RECORDS_PER_SYNC = 10;
 
-    private final EvidenceFiles files;
+    private final SmallFiles files;
     private volatile EntryId committed = EntryId.NONE;
     private volatile List<Milestone> milestones;
 
@@ -52,7 +53,7 @@ public final class CommitRecord {
     }
 
     /// Reads the files. Changes nothing.
-    public CommitRecord(EvidenceFiles files) throws IOException {
+    public CommitRecord(SmallFiles files) throws IOException {
         this.files = files;
         read(COMMITTED).forEach(entry -> committed = entry.id);
         milestones = read(MILESTONES);
@@ -60,7 +61,7 @@ public final class CommitRecord {
 
     /// One that is not stored, for a log whose end is recorded in another way.
     public static CommitRecord inMemory() throws IOException {
-        return new CommitRecord(new EvidenceFiles(new MemoryDisk()));
+        return new CommitRecord(new SmallFiles(new MemoryDisk()));
     }
 
     private List<Milestone> read(String name) throws IOException {

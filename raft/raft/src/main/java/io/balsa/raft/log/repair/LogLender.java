@@ -1,6 +1,7 @@
 package io.balsa.raft.log.repair;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
+import io.balsa.raft.data.Inventory;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;

@@ -1,5 +1,6 @@
 package io.balsa.raft.log.repair;
 
+import io.balsa.raft.data.Inventory;
 import io.balsa.raft.log.repair.LogRemains.Piece;
 import io.balsa.raft.log.repair.LogRemains.Span;
 import io.balsa.raft.model.EntryId;

@@ -1,6 +1,6 @@
 package io.balsa.raft.log.repair;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.log.segment.IntactEntries;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.Entry;

@@ -2,10 +2,10 @@ package io.balsa.raft.log.repair;
 
 import static java.util.Comparator.comparingLong;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.data.CorruptSnapshotException;
 import io.balsa.raft.log.directory.QuarantinedFiles;
-import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;

@@ -1,5 +1,7 @@
 package io.balsa.raft.log.repair;
 
+import io.balsa.raft.data.Damage;
+import io.balsa.raft.data.Inventory;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 

@@ -3,12 +3,13 @@ package io.balsa.raft.log.repair;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.core.Charter;
+import io.balsa.raft.data.CorruptSnapshotException;
+import io.balsa.raft.data.Damage;
+import io.balsa.raft.data.Damage.Kind;
 import io.balsa.raft.log.CharterFormat;
 import io.balsa.raft.log.directory.QuarantinedFiles;
-import io.balsa.raft.log.repair.Damage.Kind;
-import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.Ballot;
@@ -47,7 +48,7 @@ public final class StoredMember implements Closeable {
     private @Nullable MemberStores stores;
 
     /// Null unless the log is being restored.
-    private @Nullable LogRepair repair;
+    private @Nullable PlannedRepair repair;
 
     /// What [#inspect] has found.
     ///
@@ -180,10 +181,10 @@ public final class StoredMember implements Closeable {
     }
 
     /// Begins to restore the log. The next [#inspect] or [#close] ends that, complete or not.
-    public LogRepair restore(LogPlan plan) throws IOException {
+    public PlannedRepair restore(LogPlan plan) throws IOException {
         close();
         repair =
-                LogRepair.begin(
+                PlannedRepair.begin(
                         plan, requireNonNull(log.parts()), snapshots, requireNonNull(lender));
         return repair;
     }

@@ -2,8 +2,8 @@ package io.balsa.raft.log.segment;
 
 import static io.balsa.raft.log.segment.LogFormat.SLOT_BYTES;
 
-import io.balsa.base.disk.Disk;
-import io.balsa.base.disk.DiskFile;
+import io.balsa.base.Disk;
+import io.balsa.base.DiskFile;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.CorruptLogException;

@@ -1,8 +1,8 @@
 package io.balsa.raft.log.segment;
 
-import static io.balsa.raft.core.Check.check;
+import static io.balsa.base.check.Check.check;
 
-import io.balsa.base.disk.DiskFile;
+import io.balsa.base.DiskFile;
 import io.balsa.raft.log.segment.RecordHeader.RecordKind;
 import io.balsa.raft.spi.Entry;
 

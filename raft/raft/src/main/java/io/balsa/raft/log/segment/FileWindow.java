@@ -2,7 +2,7 @@ package io.balsa.raft.log.segment;
 
 import static io.balsa.raft.log.segment.LogFormat.SLOT_BYTES;
 
-import io.balsa.base.disk.DiskFile;
+import io.balsa.base.DiskFile;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

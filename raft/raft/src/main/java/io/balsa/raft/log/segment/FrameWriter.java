@@ -2,7 +2,7 @@ package io.balsa.raft.log.segment;
 
 import static io.balsa.raft.log.segment.LogFormat.SLOT_BYTES;
 
-import io.balsa.base.disk.DiskFile;
+import io.balsa.base.DiskFile;
 import io.balsa.raft.log.segment.Frame.FrameContent;
 import io.balsa.raft.spi.Entry;
 

@@ -1,7 +1,7 @@
 package io.balsa.raft.log.segment;
 
-import io.balsa.base.disk.Disk;
-import io.balsa.base.disk.DiskFile;
+import io.balsa.base.Disk;
+import io.balsa.base.DiskFile;
 import io.balsa.raft.log.directory.QuarantinedFiles;
 import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.raft.spi.Entry;
@@ -35,7 +35,7 @@ public final class IntactEntries {
 
     /// Visits all segments on `disk`.
     public static void scan(Disk disk, Visitor visitor) throws IOException {
-        scan(disk, SegmentReport.files(disk), visitor);
+        scan(disk, SegmentCheck.files(disk), visitor);
     }
 
     /// The segments of an earlier log, which was corrupt.

@@ -1,6 +1,6 @@
 package io.balsa.raft.log.segment;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.model.EntryId;
 
 import org.jspecify.annotations.Nullable;

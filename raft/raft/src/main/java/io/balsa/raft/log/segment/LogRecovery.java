@@ -3,7 +3,7 @@ package io.balsa.raft.log.segment;
 import static io.balsa.raft.log.segment.LogFormat.SLOT_BYTES;
 import static io.balsa.raft.log.segment.LogFormat.corruption;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.segment.RecordHeader.RecordKind;
 import io.balsa.raft.model.Ballot;

@@ -1,6 +1,6 @@
 package io.balsa.raft.log.segment;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.log.segment.Frame.FrameContent;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
@@ -33,8 +33,7 @@ public final class LogRewrite implements Closeable {
         this.segmentBytes = segmentBytes;
         this.last = base;
         deleteDrafts();
-        var number =
-                SegmentReport.files(disk).stream().mapToLong(Segment::numberOf).max().orElse(0);
+        var number = SegmentCheck.files(disk).stream().mapToLong(Segment::numberOf).max().orElse(0);
         first = new SegmentHeader(number + 1, 0, base, segmentBytes);
         writer = new FrameWriter(segmentBytes);
         segment = create(first);

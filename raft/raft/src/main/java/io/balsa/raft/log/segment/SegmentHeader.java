@@ -4,7 +4,7 @@ import static io.balsa.raft.log.segment.LogFormat.SECTOR_BYTES;
 import static io.balsa.raft.log.segment.LogFormat.VERSION;
 import static io.balsa.raft.log.segment.LogFormat.corruption;
 
-import io.balsa.base.disk.DiskFile;
+import io.balsa.base.DiskFile;
 import io.balsa.raft.model.EntryId;
 
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.balsa.raft.log.segment;
 
-import static io.balsa.raft.core.Check.check;
+import static io.balsa.base.check.Check.check;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.log.directory.QuarantinedFiles;
 import io.balsa.raft.log.segment.Frame.FrameContent;
 import io.balsa.raft.model.EntryId;

@@ -2,7 +2,7 @@ package io.balsa.raft.log.segment;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.spi.CorruptLogException;
 
 import java.io.IOException;

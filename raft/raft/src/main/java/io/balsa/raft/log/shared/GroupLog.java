@@ -1,6 +1,6 @@
 package io.balsa.raft.log.shared;
 
-import static io.balsa.raft.core.Check.check;
+import static io.balsa.base.check.Check.check;
 
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.shared.GroupIndex.GroupState;

@@ -2,7 +2,7 @@ package io.balsa.raft.log.shared;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.log.directory.QuarantinedFiles;
 import io.balsa.raft.log.segment.IntactEntries;
 import io.balsa.raft.log.segment.SegmentedLog;

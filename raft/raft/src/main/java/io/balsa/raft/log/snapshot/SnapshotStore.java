@@ -1,6 +1,7 @@
 package io.balsa.raft.log.snapshot;
 
 import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.data.CorruptSnapshotException;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.balsa.raft.net.message;
 
+import io.balsa.base.Lane;
+import io.balsa.base.LaneRuntime;
 import io.balsa.base.thread.Callbacks;
-import io.balsa.base.thread.Lane;
-import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.net.PeerMessage;

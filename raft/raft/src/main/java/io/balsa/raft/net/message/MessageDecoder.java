@@ -4,9 +4,9 @@ import static io.balsa.raft.net.protocol.MalformedFrame.require;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.base.check.Check.BrokenInvariant;
 import io.balsa.raft.StateDigest;
 import io.balsa.raft.core.Charter;
-import io.balsa.raft.core.Check.BrokenInvariant;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Readiness;

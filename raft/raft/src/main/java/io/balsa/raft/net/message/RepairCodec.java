@@ -7,7 +7,7 @@ import static io.balsa.raft.net.protocol.MalformedFrame.require;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.raft.log.repair.Inventory;
+import io.balsa.raft.data.Inventory;
 import io.balsa.raft.log.repair.LogRemains.Span;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;

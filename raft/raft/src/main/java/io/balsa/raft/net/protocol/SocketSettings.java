@@ -1,5 +1,6 @@
 package io.balsa.raft.net.protocol;
 
+import io.balsa.base.net.SocketFamily;
 import io.balsa.raft.net.TransportOptions.TransportLimits;
 import io.balsa.raft.net.TransportOptions.TransportTiming;
 import io.balsa.tls.Credentials;

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.balsa.base.text.RateLimitedLog;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.PeerAddress;
+import io.balsa.raft.peer.PeerAddress;
 
 import org.jspecify.annotations.Nullable;
 

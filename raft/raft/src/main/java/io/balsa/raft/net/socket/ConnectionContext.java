@@ -1,13 +1,13 @@
 package io.balsa.raft.net.socket;
 
-import io.balsa.raft.net.PeerAddress;
-import io.balsa.raft.net.PeerListener;
 import io.balsa.raft.net.TransportOptions.TransportLimits;
 import io.balsa.raft.net.TransportOptions.TransportTiming;
 import io.balsa.raft.net.protocol.SocketSettings;
 import io.balsa.raft.net.protocol.TransportProtocol;
 import io.balsa.raft.net.socket.AddressBook.PossibleAddresses;
 import io.balsa.raft.net.socket.SourceAddressCheck.Resolver;
+import io.balsa.raft.peer.PeerAddress;
+import io.balsa.raft.peer.PeerListener;
 import io.netty.channel.EventLoop;
 
 import java.util.List;

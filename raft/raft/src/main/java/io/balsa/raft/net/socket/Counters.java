@@ -1,8 +1,8 @@
 package io.balsa.raft.net.socket;
 
-import io.balsa.base.metrics.Histogram;
+import io.balsa.base.Histogram;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.TransportStatistics;
+import io.balsa.raft.peer.TransportStatistics;
 
 import java.util.Map;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package io.balsa.raft.net.socket;
 
-import io.balsa.raft.net.PeerAddress;
-import io.balsa.raft.net.PeerListener;
+import io.balsa.base.net.SocketFamily;
 import io.balsa.raft.net.TransportOptions;
 import io.balsa.raft.net.protocol.Disconnect;
-import io.balsa.raft.net.protocol.SocketFamily;
 import io.balsa.raft.net.protocol.SocketSettings;
 import io.balsa.raft.net.socket.AddressBook.PossibleAddresses;
+import io.balsa.raft.peer.PeerAddress;
+import io.balsa.raft.peer.PeerListener;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNull;
 import com.google.protobuf.ByteString;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
-import io.balsa.raft.net.PeerAddress;
-import io.balsa.raft.net.SharedSecret;
+import io.balsa.raft.net.SecretProofs;
 import io.balsa.raft.net.protocol.TrafficKind;
+import io.balsa.raft.peer.Identity;
+import io.balsa.raft.peer.PeerAddress;
 import io.balsa.raft.transport.v1.Wire.Hello;
 
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ record Handshake(
         Supplier<String> address,
         Supplier<String> loggedAddress,
         Supplier<String> clientAddress,
-        @Nullable SharedSecret secret) {
+        @Nullable SecretProofs secret) {
     /// The newest protocol version that this release speaks.
     static final int PROTOCOL = 1;
 
@@ -40,7 +40,7 @@ record Handshake(
     /// inbound one.
     Hello hello(MemberId to, TrafficKind traffic) {
         var hello = helloBuilder(to.value(), traffic.wire().getNumber());
-        return secret == null ? hello.build() : hello.setNonce(SharedSecret.nonce()).build();
+        return secret == null ? hello.build() : hello.setNonce(SecretProofs.nonce()).build();
     }
 
     private Hello.Builder helloBuilder(long to, int traffic) {
@@ -123,7 +123,7 @@ record Handshake(
     /// Why a process that is not a member may not send a request; null if it may, once it has
     /// proven that it knows the secret.
     @Nullable String requestRejectionReason(Hello hello) {
-        if ((secret != null) != SharedSecret.isNonce(hello.getNonce())) {
+        if ((secret != null) != SecretProofs.isNonce(hello.getNonce())) {
             return "only one side has a shared secret: " + SECRET_REMEDY;
         }
         return protocolMismatch(hello);
@@ -139,7 +139,7 @@ record Handshake(
     }
 
     private @Nullable String secretMismatch(Hello hello, MemberId from) {
-        if ((secret != null) != SharedSecret.isNonce(hello.getNonce())) {
+        if ((secret != null) != SecretProofs.isNonce(hello.getNonce())) {
             var without = secret == null ? self.member() : from;
             return "member %s has no shared secret, and member %s has one: %s"
                     .formatted(without, secret == null ? from : self.member(), SECRET_REMEDY);

@@ -5,7 +5,6 @@ import static io.balsa.raft.net.protocol.MalformedFrame.require;
 import com.google.protobuf.ByteString;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
 import io.balsa.raft.net.message.Frames;
 import io.balsa.raft.net.message.MessageDecoder;
 import io.balsa.raft.net.protocol.CloseReason;
@@ -13,6 +12,7 @@ import io.balsa.raft.net.protocol.InboundStreams.InboundStream;
 import io.balsa.raft.net.protocol.MalformedFrame;
 import io.balsa.raft.net.protocol.TrafficKind;
 import io.balsa.raft.net.protocol.TransportProtocol.FrameStream;
+import io.balsa.raft.peer.Identity;
 import io.balsa.raft.transport.v1.Wire.Frame;
 import io.balsa.raft.transport.v1.Wire.Hello;
 import io.netty.util.concurrent.Future;

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 
 import io.balsa.base.text.RateLimitedLog;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.SharedSecret;
+import io.balsa.raft.net.SecretProofs;
 import io.balsa.raft.net.message.MessageDecoder;
 import io.balsa.raft.net.protocol.CloseReason;
 import io.balsa.raft.net.protocol.InboundStreams;
@@ -35,7 +35,7 @@ final class InboundConnections implements InboundStreams {
     private final MemberRoutes routes;
     private final RateLimitedLog rateLimitedLog;
     private final ConnectionLimiter connections;
-    private final ByteString nonce = SharedSecret.nonce();
+    private final ByteString nonce = SecretProofs.nonce();
     private final Map<InboundConnection.Caller, InboundConnection> streams = new HashMap<>();
 
     private volatile BiFunction<ByteString, String, CompletableFuture<ByteString>> requests =
@@ -69,7 +69,7 @@ final class InboundConnections implements InboundStreams {
     /// The nonce for a caller's proof. If a proxy may share connections, it is constant for this
     /// member's lifetime.
     ByteString nonce() {
-        return context.protocol().sendsHelloWithEachFrame() ? nonce : SharedSecret.nonce();
+        return context.protocol().sendsHelloWithEachFrame() ? nonce : SecretProofs.nonce();
     }
 
     ConnectionContext context() {

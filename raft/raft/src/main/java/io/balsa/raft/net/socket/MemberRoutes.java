@@ -5,11 +5,11 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.base.text.RateLimitedLog;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.PeerAddress;
 import io.balsa.raft.net.message.OutboundMessage;
 import io.balsa.raft.net.protocol.TrafficKind;
 import io.balsa.raft.net.socket.AddressBook.Advertised;
 import io.balsa.raft.net.socket.AddressBook.PossibleAddresses;
+import io.balsa.raft.peer.PeerAddress;
 
 import org.jspecify.annotations.Nullable;
 

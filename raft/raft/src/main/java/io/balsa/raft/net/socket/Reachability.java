@@ -3,11 +3,11 @@ package io.balsa.raft.net.socket;
 import io.balsa.base.text.PrintableText;
 import io.balsa.base.text.RateLimitedLog;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.PeerAddress;
 import io.balsa.raft.net.protocol.Disconnect;
 import io.balsa.raft.net.protocol.SocketSettings;
 import io.balsa.raft.net.protocol.TrafficKind;
 import io.balsa.raft.net.socket.AddressBook.PossibleAddresses;
+import io.balsa.raft.peer.PeerAddress;
 import io.balsa.raft.transport.v1.Wire.Hello;
 import io.netty.channel.EventLoop;
 

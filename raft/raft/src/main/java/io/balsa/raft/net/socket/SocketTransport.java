@@ -1,26 +1,26 @@
 package io.balsa.raft.net.socket;
 
-import static io.balsa.raft.core.Check.check;
+import static io.balsa.base.check.Check.check;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.base.LaneRuntime;
+import io.balsa.base.net.SocketFamily;
 import io.balsa.base.text.RateLimitedLog;
-import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
-import io.balsa.raft.net.PeerAddress;
-import io.balsa.raft.net.PeerListener;
 import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.net.TransportOptions;
-import io.balsa.raft.net.TransportStatistics;
 import io.balsa.raft.net.message.OutboundMessage;
-import io.balsa.raft.net.protocol.SocketFamily;
 import io.balsa.raft.net.protocol.SocketSettings;
 import io.balsa.raft.net.protocol.SocketSettings.PeerTls;
 import io.balsa.raft.net.protocol.SocketSettings.SocketEventLoop;
 import io.balsa.raft.net.protocol.TransportProtocol;
+import io.balsa.raft.peer.Identity;
+import io.balsa.raft.peer.PeerAddress;
+import io.balsa.raft.peer.PeerListener;
+import io.balsa.raft.peer.TransportStatistics;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -203,8 +203,8 @@ public final class SocketTransport implements PeerTransport {
         return Optional.ofNullable(routes.clientAddress(member));
     }
 
-    /// Serves the requests of processes that are not members yet ([PeerClient]). They must pass the
-    /// same TLS and shared secret checks as members.
+    /// Serves the requests of processes that are not members yet ([SocketClient]). They must pass
+    /// the same TLS and shared secret checks as members.
     ///
     /// @param handler runs on the event loop, so it must not block. It takes the request, and the
     ///   caller for logs, such as `CN=four at 10.0.0.4:41822` or `anonymous at 10.0.0.4:41822`

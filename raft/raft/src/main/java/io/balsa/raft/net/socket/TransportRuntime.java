@@ -1,7 +1,7 @@
 package io.balsa.raft.net.socket;
 
-import io.balsa.base.thread.Lane;
-import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.Lane;
+import io.balsa.base.LaneRuntime;
 import io.netty.channel.SingleThreadEventLoop;
 import io.netty.util.concurrent.Future;
 

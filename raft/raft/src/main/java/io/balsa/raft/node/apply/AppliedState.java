@@ -1,6 +1,6 @@
 package io.balsa.raft.node.apply;
 
-import static io.balsa.raft.core.Check.check;
+import static io.balsa.base.check.Check.check;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,7 +14,7 @@ import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.node.digest.EntriesDigest;
 import io.balsa.raft.node.machine.StateMachineAdapter;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
 import io.balsa.raft.node.version.VersionGate;
 import io.balsa.raft.spi.Entry;

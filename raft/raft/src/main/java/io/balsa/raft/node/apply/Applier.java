@@ -1,12 +1,12 @@
 package io.balsa.raft.node.apply;
 
-import static io.balsa.raft.core.Check.check;
+import static io.balsa.base.check.Check.check;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.Lane;
+import io.balsa.base.LaneRuntime;
 import io.balsa.base.thread.Callbacks;
-import io.balsa.base.thread.Lane;
-import io.balsa.base.thread.LaneRuntime;
 import io.balsa.base.time.Backoff;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.core.PersistedState;

@@ -1,6 +1,6 @@
 package io.balsa.raft.node.apply;
 
-import static io.balsa.raft.core.Check.check;
+import static io.balsa.base.check.Check.check;
 
 /// What the [Applier] knows of its state machine, and so whether it applies entries.
 ///

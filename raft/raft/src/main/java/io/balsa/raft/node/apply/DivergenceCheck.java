@@ -1,5 +1,6 @@
 package io.balsa.raft.node.apply;
 
+import io.balsa.raft.metrics.RaftCounter;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.net.PeerMessage.AppliedDigest;
@@ -8,7 +9,6 @@ import io.balsa.raft.node.DivergedException;
 import io.balsa.raft.node.MemberLogger;
 import io.balsa.raft.node.NodeDriver;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.monitor.CounterRecorder;
 
 import org.slf4j.Logger;

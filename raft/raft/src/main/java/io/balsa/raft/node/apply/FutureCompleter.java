@@ -1,6 +1,6 @@
 package io.balsa.raft.node.apply;
 
-import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.LaneRuntime;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.node.monitor.CounterRecorder;
 

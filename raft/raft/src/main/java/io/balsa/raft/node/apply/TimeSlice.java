@@ -1,6 +1,6 @@
 package io.balsa.raft.node.apply;
 
-import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.LaneRuntime;
 
 /// The time that one run of the [Applier] may take before it gives its thread to other groups.
 /// Reads have a slice of their own, so that slow commands do not starve them. Confined to the apply

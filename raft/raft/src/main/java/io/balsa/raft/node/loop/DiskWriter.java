@@ -1,6 +1,6 @@
 package io.balsa.raft.node.loop;
 
-import io.balsa.base.thread.Lane;
+import io.balsa.base.Lane;
 import io.balsa.raft.core.Effect.Send;
 import io.balsa.raft.log.CharterFormat;
 import io.balsa.raft.model.Ballot;

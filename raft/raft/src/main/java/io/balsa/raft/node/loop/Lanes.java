@@ -1,7 +1,7 @@
 package io.balsa.raft.node.loop;
 
+import io.balsa.base.LaneRuntime;
 import io.balsa.base.thread.Callbacks;
-import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.net.PeerMessage;

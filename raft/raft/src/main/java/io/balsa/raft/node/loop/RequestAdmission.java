@@ -7,12 +7,12 @@ import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftNode.LocalRead;
 import io.balsa.raft.RequestId;
 import io.balsa.raft.RequestOptions;
+import io.balsa.raft.metrics.RaftCounter;
 import io.balsa.raft.node.apply.PendingRequest;
 import io.balsa.raft.node.apply.PendingRequest.Command;
 import io.balsa.raft.node.limit.QueueBudget;
 import io.balsa.raft.node.machine.SessionHeader;
 import io.balsa.raft.node.machine.StateMachineAdapter;
-import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.monitor.CounterRecorder;
 import io.balsa.raft.node.options.NodeLimits;
 

@@ -1,6 +1,6 @@
 package io.balsa.raft.node.member;
 
-import io.balsa.base.metrics.Histogram;
+import io.balsa.base.Histogram;
 import io.balsa.base.thread.Callbacks;
 import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.Applied;
@@ -14,6 +14,8 @@ import io.balsa.raft.RuntimeSwitches;
 import io.balsa.raft.Subscription;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.Switches;
+import io.balsa.raft.metrics.EntryStage;
+import io.balsa.raft.metrics.RaftCounters;
 import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
@@ -23,8 +25,6 @@ import io.balsa.raft.node.loop.Inbox.OperatorRequest;
 import io.balsa.raft.node.loop.NodeLifecycle;
 import io.balsa.raft.node.loop.RequestAdmission;
 import io.balsa.raft.node.machine.StateMachineAdapter;
-import io.balsa.raft.node.metrics.EntryStage;
-import io.balsa.raft.node.metrics.RaftCounters;
 import io.balsa.raft.spi.DiskSpace;
 
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.balsa.raft.node.monitor;
 
 import io.balsa.raft.RaftException;
-import io.balsa.raft.node.metrics.RaftCounter;
-import io.balsa.raft.node.metrics.RaftCounters;
+import io.balsa.raft.metrics.RaftCounter;
+import io.balsa.raft.metrics.RaftCounters;
 
 import java.util.EnumMap;
 import java.util.List;

@@ -1,17 +1,17 @@
 package io.balsa.raft.node.monitor;
 
-import io.balsa.base.metrics.Histogram;
+import io.balsa.base.Histogram;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.core.Effect;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.core.Timing;
+import io.balsa.raft.metrics.RaftCounter;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
 import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.net.PeerTransport;
-import io.balsa.raft.node.metrics.Observer;
-import io.balsa.raft.node.metrics.RaftCounter;
+import io.balsa.raft.node.observer.Observer;
 import io.balsa.raft.spi.Entry;
 
 import org.jspecify.annotations.Nullable;

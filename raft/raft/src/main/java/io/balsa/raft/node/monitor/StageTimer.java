@@ -1,8 +1,8 @@
 package io.balsa.raft.node.monitor;
 
-import io.balsa.base.metrics.Histogram;
+import io.balsa.base.Histogram;
 import io.balsa.raft.RaftState;
-import io.balsa.raft.node.metrics.EntryStage;
+import io.balsa.raft.metrics.EntryStage;
 
 import java.util.ArrayDeque;
 import java.util.EnumMap;

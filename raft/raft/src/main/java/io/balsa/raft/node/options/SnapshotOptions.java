@@ -2,7 +2,7 @@ package io.balsa.raft.node.options;
 
 import io.balsa.base.time.Nanos;
 import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
-import io.balsa.raft.node.metrics.Observer.SnapshotMerge.Trigger;
+import io.balsa.raft.node.observer.Observer.SnapshotMerge.Trigger;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package io.balsa.raft.node.read;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.balsa.base.Lane;
+import io.balsa.base.LaneRuntime;
 import io.balsa.base.thread.Callbacks;
-import io.balsa.base.thread.Lane;
-import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.Subscription;
 

@@ -3,14 +3,14 @@ package io.balsa.raft.node.recovery;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.base.disk.Disk;
-import io.balsa.base.thread.Lane;
-import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.Disk;
+import io.balsa.base.Lane;
+import io.balsa.base.LaneRuntime;
+import io.balsa.base.disk.SmallFiles;
 import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.RaftMember;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.repair.CommitRecord;
-import io.balsa.raft.log.repair.EvidenceFiles;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.repair.StoredMember;
 import io.balsa.raft.log.snapshot.SnapshotStore;
@@ -101,7 +101,7 @@ public final class MemberRecovery<R> implements AutoCloseable {
                 new StoredMember(
                         setup.log,
                         setup.snapshots,
-                        new CommitRecord(new EvidenceFiles(setup.recovery)));
+                        new CommitRecord(new SmallFiles(setup.recovery)));
         var contacts = new TreeSet<>(setup.contacts);
         contacts.remove(setup.self);
         lane = setup.runtime.lane("recovery", this::run);

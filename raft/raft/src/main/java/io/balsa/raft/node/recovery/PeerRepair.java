@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.core.Charter;
 import io.balsa.raft.core.Timing;
-import io.balsa.raft.log.repair.Damage;
-import io.balsa.raft.log.repair.Inventory;
-import io.balsa.raft.log.repair.LogRepair;
+import io.balsa.raft.data.Damage;
+import io.balsa.raft.data.Inventory;
+import io.balsa.raft.log.repair.PlannedRepair;
 import io.balsa.raft.log.repair.RecoveryRules;
 import io.balsa.raft.log.repair.StoredMember;
 import io.balsa.raft.log.repair.StoredMember.Content;
@@ -75,7 +75,7 @@ public final class PeerRepair implements Closeable {
             Damage damage, SortedMap<MemberId, RecoveryRules.Peer> reports, long askAt)
             implements State {}
 
-    private record Restoring(LogRepair repair, LogRepair.Request request, long timeoutAt)
+    private record Restoring(PlannedRepair repair, PlannedRepair.Request request, long timeoutAt)
             implements State {}
 
     public PeerRepair(Setup setup, StoredMember stored) {
@@ -243,11 +243,11 @@ public final class PeerRepair implements Closeable {
     private void onResponse(Restoring restoring, RepairMessage response, long now)
             throws IOException {
         var repair = restoring.repair;
-        if (restoring.request instanceof LogRepair.ForEntries request
+        if (restoring.request instanceof PlannedRepair.ForEntries request
                 && response instanceof RepairMessage.Entries(var entries)
                 && entries.getFirst().id().equals(request.first())) {
             restore(() -> repair.acceptEntries(entries), now);
-        } else if (restoring.request instanceof LogRepair.ForSnapshot request
+        } else if (restoring.request instanceof PlannedRepair.ForSnapshot request
                 && response instanceof RepairMessage.SnapshotBytes(var position, var bytes)
                 && position == request.position()) {
             restore(() -> repair.acceptSnapshot(bytes.duplicate()), now);
@@ -256,7 +256,7 @@ public final class PeerRepair implements Closeable {
 
     /// Begins a repair, or passes a response to it.
     private interface Progress {
-        LogRepair make() throws IOException;
+        PlannedRepair make() throws IOException;
     }
 
     private void restore(Progress progress, long now) throws IOException {
@@ -281,11 +281,11 @@ public final class PeerRepair implements Closeable {
         }
     }
 
-    private static RepairMessage message(LogRepair.Request request) {
+    private static RepairMessage message(PlannedRepair.Request request) {
         return switch (request) {
-            case LogRepair.ForEntries entries ->
+            case PlannedRepair.ForEntries entries ->
                     new RepairMessage.EntriesRequest(entries.first(), entries.lastIndex());
-            case LogRepair.ForSnapshot snapshot ->
+            case PlannedRepair.ForSnapshot snapshot ->
                     new RepairMessage.SnapshotBytesRequest(snapshot.position());
         };
     }

@@ -3,8 +3,8 @@ package io.balsa.raft.node.recovery;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.balsa.base.LaneRuntime;
 import io.balsa.base.thread.Callbacks;
-import io.balsa.base.thread.LaneRuntime;
 import io.balsa.base.time.Nanos;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.node.limit.QueueBudget;

@@ -1,6 +1,6 @@
 package io.balsa.raft.node.snapshot;
 
-import io.balsa.raft.log.snapshot.CorruptSnapshotException;
+import io.balsa.raft.data.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.SnapshotRules.SnapshotGapException;
 
 import org.jspecify.annotations.Nullable;

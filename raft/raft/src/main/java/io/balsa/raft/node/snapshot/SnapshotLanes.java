@@ -1,14 +1,14 @@
 package io.balsa.raft.node.snapshot;
 
-import io.balsa.base.thread.Lane;
-import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.Lane;
+import io.balsa.base.LaneRuntime;
 import io.balsa.raft.Incremental;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.machine.StateMachineAdapter;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 
 import org.jspecify.annotations.Nullable;
 

@@ -11,8 +11,8 @@ import io.balsa.raft.net.PeerMessage.SnapshotAck;
 import io.balsa.raft.net.PeerMessage.SnapshotOffer;
 import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.Versions;
-import io.balsa.raft.node.metrics.Observer;
-import io.balsa.raft.node.metrics.Observer.TransferStep;
+import io.balsa.raft.node.observer.Observer;
+import io.balsa.raft.node.observer.Observer.TransferStep;
 import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.spi.StateFiles.File;
 

@@ -1,7 +1,7 @@
 package io.balsa.raft.node.snapshot;
 
-import io.balsa.base.thread.Lane;
-import io.balsa.base.thread.LaneRuntime;
+import io.balsa.base.Lane;
+import io.balsa.base.LaneRuntime;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftState.SnapshotTransfer;
 import io.balsa.raft.core.Event;

@@ -1,6 +1,6 @@
 package io.balsa.raft.node.space;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.spi.DiskSpace;
 
 import java.io.IOException;

@@ -5,12 +5,13 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
+import io.balsa.base.Lane;
+import io.balsa.base.LaneRuntime;
 import io.balsa.base.disk.MemoryDisk;
 import io.balsa.base.thread.Callbacks;
-import io.balsa.base.thread.Lane;
-import io.balsa.base.thread.LaneRuntime;
 import io.balsa.raft.RaftState;
+import io.balsa.raft.data.DiskUser;
 import io.balsa.raft.spi.DiskSpace;
 
 import org.jspecify.annotations.Nullable;

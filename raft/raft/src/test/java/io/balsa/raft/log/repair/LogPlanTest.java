@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.data.Inventory;
 import io.balsa.raft.log.repair.LogRemains.Span;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.model.EntryId;

@@ -77,7 +77,7 @@ class LogCorruptionTest {
         disk.bytes(Segment.name(1))[512 + 128 + 70] ^= 1;
         disk.bytes(Segment.name(1))[512 + 3 * 128 + 9] ^= 1;
 
-        var report = SegmentReport.of(disk, Segment.name(1));
+        var report = SegmentCheck.of(disk, Segment.name(1));
 
         assertThat(report.entries()).isEqualTo(4);
         assertThat(report.lastIndex()).isEqualTo(6);

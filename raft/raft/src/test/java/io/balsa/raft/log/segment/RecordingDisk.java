@@ -2,9 +2,9 @@ package io.balsa.raft.log.segment;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.base.disk.Disk;
-import io.balsa.base.disk.DiskFile;
-import io.balsa.base.disk.GrowingFile;
+import io.balsa.base.Disk;
+import io.balsa.base.DiskFile;
+import io.balsa.base.GrowingFile;
 import io.balsa.raft.spi.DiskFullException;
 
 import java.io.FileNotFoundException;

@@ -3,8 +3,8 @@ package io.balsa.raft.log.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.base.disk.DiskFile;
-import io.balsa.raft.core.Check.BrokenInvariant;
+import io.balsa.base.DiskFile;
+import io.balsa.base.check.Check.BrokenInvariant;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.segment.RecordingDisk.Change;
 import io.balsa.raft.model.EntryId;

@@ -3,7 +3,7 @@ package io.balsa.raft.log.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.raft.core.Check.BrokenInvariant;
+import io.balsa.base.check.Check.BrokenInvariant;
 import io.balsa.raft.log.segment.RecordingDisk.Change;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;

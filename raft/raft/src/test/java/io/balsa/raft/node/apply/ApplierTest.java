@@ -21,7 +21,7 @@ import io.balsa.raft.node.LocalGroup;
 import io.balsa.raft.node.ManualRuntime;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.loop.RestoredState;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
 import io.balsa.raft.node.version.VersionGate;

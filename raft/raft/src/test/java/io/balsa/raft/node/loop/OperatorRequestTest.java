@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.raft.metrics.RaftCounter;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.node.LocalGroup;
 import io.balsa.raft.node.ManualRuntime;
 import io.balsa.raft.node.member.Node;
-import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.options.NodeLimits;
 
 import org.junit.jupiter.api.Test;

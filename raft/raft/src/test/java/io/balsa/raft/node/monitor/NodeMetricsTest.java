@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.base.metrics.Histogram;
+import io.balsa.base.Histogram;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftException;
+import io.balsa.raft.metrics.EntryStage;
+import io.balsa.raft.metrics.RaftCounter;
 import io.balsa.raft.node.LocalGroup;
 import io.balsa.raft.node.ManualRuntime;
 import io.balsa.raft.node.member.Node;
-import io.balsa.raft.node.metrics.EntryStage;
-import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.options.NodeLimits;
 
 import org.junit.jupiter.api.Test;

@@ -17,10 +17,10 @@ import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.node.LocalGroup;
-import io.balsa.raft.node.metrics.Observer;
-import io.balsa.raft.node.metrics.Observer.SnapshotMerge;
-import io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure;
-import io.balsa.raft.node.metrics.Observer.SnapshotMerge.Trigger;
+import io.balsa.raft.node.observer.Observer;
+import io.balsa.raft.node.observer.Observer.SnapshotMerge;
+import io.balsa.raft.node.observer.Observer.SnapshotMerge.Failure;
+import io.balsa.raft.node.observer.Observer.SnapshotMerge.Trigger;
 import io.balsa.raft.node.options.SnapshotOptions.MergePolicy;
 
 import org.jspecify.annotations.Nullable;

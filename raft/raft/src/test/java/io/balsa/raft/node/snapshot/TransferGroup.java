@@ -18,7 +18,7 @@ import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.LocalGroup;
 import io.balsa.raft.node.Versions;
 import io.balsa.raft.node.limit.RateLimiter;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
 import io.balsa.raft.spi.StateFiles;
 

@@ -2,7 +2,7 @@ package io.balsa.raft.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.machine.StateMachineAdapter;

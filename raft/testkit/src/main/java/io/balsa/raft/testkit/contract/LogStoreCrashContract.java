@@ -3,7 +3,7 @@ package io.balsa.raft.testkit.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.log.CheckedLogStore;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.spi.LogStore;

@@ -5,7 +5,7 @@ import static io.balsa.raft.testkit.contract.ExampleEntries.randomBytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.raft.log.snapshot.CorruptSnapshotException;
+import io.balsa.raft.data.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.model.EntryId;
 

@@ -5,8 +5,8 @@ import static io.balsa.raft.testkit.contract.SnapshotWorkload.latest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.base.disk.Disk;
-import io.balsa.raft.log.snapshot.CorruptSnapshotException;
+import io.balsa.base.Disk;
+import io.balsa.raft.data.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.testkit.checker.CheckedSnapshotStore;

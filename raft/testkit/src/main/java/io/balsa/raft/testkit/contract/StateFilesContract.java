@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.node.machine.StateMachineAdapter;

@@ -2,8 +2,8 @@ package io.balsa.raft.testkit.simulation;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.base.disk.Disk;
-import io.balsa.base.disk.DiskFile;
+import io.balsa.base.Disk;
+import io.balsa.base.DiskFile;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.StateFiles;
 

@@ -2,7 +2,7 @@ package io.balsa.raft.testkit.simulation;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 
 import org.jspecify.annotations.Nullable;
 

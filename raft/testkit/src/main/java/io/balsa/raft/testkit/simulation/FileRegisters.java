@@ -1,6 +1,6 @@
 package io.balsa.raft.testkit.simulation;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.StateFiles;

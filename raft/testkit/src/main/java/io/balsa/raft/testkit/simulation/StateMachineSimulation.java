@@ -2,7 +2,7 @@ package io.balsa.raft.testkit.simulation;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.base.disk.FileDisk;
 import io.balsa.base.thread.Callbacks;
 import io.balsa.raft.Checkpointing;

@@ -1,6 +1,6 @@
 package io.balsa.raft.testkit.simulation;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.spi.LogStore;
 import io.balsa.raft.testkit.history.Register.Result;

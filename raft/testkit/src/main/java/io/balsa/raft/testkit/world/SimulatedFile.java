@@ -1,6 +1,6 @@
 package io.balsa.raft.testkit.world;
 
-import io.balsa.base.disk.DiskFile;
+import io.balsa.base.DiskFile;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.balsa.raft.testkit.world;
 
-import io.balsa.base.disk.GrowingFile;
+import io.balsa.base.GrowingFile;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.balsa.raft.testkit.world;
 
-import io.balsa.base.thread.Lane;
+import io.balsa.base.Lane;
 
 /// A lane of a [SimulatedRuntime]. Each run happens at a single instant, the one at which a real
 /// run would end.

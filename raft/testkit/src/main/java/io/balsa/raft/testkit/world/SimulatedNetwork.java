@@ -1,6 +1,6 @@
 package io.balsa.raft.testkit.world;
 
-import static io.balsa.raft.core.Check.check;
+import static io.balsa.base.check.Check.check;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.log.snapshot.CorruptSnapshotException;
+import io.balsa.raft.data.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.spi.DiskFullException;

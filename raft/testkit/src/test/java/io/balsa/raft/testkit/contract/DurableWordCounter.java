@@ -1,6 +1,6 @@
 package io.balsa.raft.testkit.contract;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.Durable;
 import io.balsa.raft.StateView;
 import io.balsa.raft.model.EntryId;

@@ -1,6 +1,6 @@
 package io.balsa.raft.testkit.contract;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.testkit.history.Register.Action;
 import io.balsa.raft.testkit.history.Register.Result;
 import io.balsa.raft.testkit.simulation.DurableFileRegisters;

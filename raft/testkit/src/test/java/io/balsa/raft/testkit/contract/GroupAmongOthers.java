@@ -2,7 +2,7 @@ package io.balsa.raft.testkit.contract;
 
 import static io.balsa.raft.testkit.contract.ExampleEntries.commandsOfSize;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.log.shared.SharedLog;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.Entry;

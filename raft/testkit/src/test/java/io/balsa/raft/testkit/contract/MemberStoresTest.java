@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.data.CorruptSnapshotException;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.repair.CommitRecord;
 import io.balsa.raft.log.repair.MemberStores;
@@ -17,7 +18,6 @@ import io.balsa.raft.log.repair.RecoveryRules;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.repair.StoredMember;
 import io.balsa.raft.log.segment.SegmentedLog;
-import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;

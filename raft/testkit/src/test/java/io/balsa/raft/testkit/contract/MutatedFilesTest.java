@@ -4,10 +4,10 @@ import static io.balsa.raft.testkit.contract.ExampleEntries.commandsOfSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.data.CorruptSnapshotException;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.segment.SegmentedLog;
-import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.MemberId;

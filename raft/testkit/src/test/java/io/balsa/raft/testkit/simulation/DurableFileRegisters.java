@@ -1,6 +1,6 @@
 package io.balsa.raft.testkit.simulation;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.Durable;
 import io.balsa.raft.StateMachine;
 import io.balsa.raft.StateView;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.base.disk.DiskFile;
+import io.balsa.base.DiskFile;
 import io.balsa.raft.spi.DiskFullException;
 
 import org.junit.jupiter.api.Test;

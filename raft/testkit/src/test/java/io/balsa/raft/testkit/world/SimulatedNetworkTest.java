@@ -3,7 +3,7 @@ package io.balsa.raft.testkit.world;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.raft.core.Check;
+import io.balsa.base.check.Check;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.GroupId;

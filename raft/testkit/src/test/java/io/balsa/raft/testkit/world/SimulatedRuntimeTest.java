@@ -2,7 +2,7 @@ package io.balsa.raft.testkit.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.base.thread.Lane;
+import io.balsa.base.Lane;
 
 import org.junit.jupiter.api.Test;
 

@@ -4,7 +4,7 @@ import static io.balsa.server.api.metrics.Exposition.doubling;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.base.metrics.Histogram;
+import io.balsa.base.Histogram;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.CommandListener;
 import io.balsa.server.api.metrics.Exposition.Distribution;

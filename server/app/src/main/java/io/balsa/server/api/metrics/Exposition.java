@@ -1,6 +1,6 @@
 package io.balsa.server.api.metrics;
 
-import io.balsa.base.metrics.Histogram;
+import io.balsa.base.Histogram;
 import io.balsa.raft.model.MemberId;
 
 import org.jspecify.annotations.Nullable;

@@ -2,11 +2,11 @@ package io.balsa.server.api.metrics;
 
 import static io.balsa.server.api.metrics.Exposition.doubling;
 
-import io.balsa.base.metrics.Histogram;
+import io.balsa.base.Histogram;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
-import io.balsa.raft.node.metrics.RaftCounter;
-import io.balsa.raft.node.metrics.RaftGauge;
+import io.balsa.raft.metrics.RaftCounter;
+import io.balsa.raft.metrics.RaftGauge;
 import io.balsa.server.api.binding.RoleNames;
 import io.balsa.server.api.metrics.Exposition.Distribution;
 import io.balsa.server.api.metrics.Exposition.Labels;

@@ -2,15 +2,15 @@ package io.balsa.server.api.metrics;
 
 import static io.balsa.server.api.metrics.Exposition.MILLIS_BUCKETS;
 
-import io.balsa.base.metrics.Histogram;
+import io.balsa.base.Histogram;
 import io.balsa.raft.core.Effect;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.metrics.Observer;
-import io.balsa.raft.node.metrics.Observer.SnapshotMerge;
-import io.balsa.raft.node.metrics.Observer.SnapshotSave;
-import io.balsa.raft.node.metrics.Observer.TransferStep;
+import io.balsa.raft.node.observer.Observer;
+import io.balsa.raft.node.observer.Observer.SnapshotMerge;
+import io.balsa.raft.node.observer.Observer.SnapshotSave;
+import io.balsa.raft.node.observer.Observer.TransferStep;
 import io.balsa.server.api.metrics.Exposition.Distribution;
 import io.balsa.server.api.metrics.Exposition.Labels;
 

@@ -2,7 +2,7 @@ package io.balsa.server.api.metrics;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.base.metrics.Histogram;
+import io.balsa.base.Histogram;
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.kernel.runtime.ServiceRuntime;
 

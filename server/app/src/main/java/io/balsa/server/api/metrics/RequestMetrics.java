@@ -2,7 +2,7 @@ package io.balsa.server.api.metrics;
 
 import static io.balsa.server.api.metrics.Exposition.MILLIS_BUCKETS;
 
-import io.balsa.base.metrics.Histogram;
+import io.balsa.base.Histogram;
 import io.balsa.server.api.metrics.Exposition.Distribution;
 import io.balsa.server.api.metrics.Exposition.Labels;
 import io.balsa.server.kernel.store.ReplicatedStore.RequestListener;

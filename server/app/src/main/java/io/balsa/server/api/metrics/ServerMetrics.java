@@ -4,10 +4,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.raft.Consistency;
 import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
+import io.balsa.raft.metrics.EntryStage;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.TransportStatistics;
-import io.balsa.raft.node.metrics.EntryStage;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
+import io.balsa.raft.peer.TransportStatistics;
 import io.balsa.server.api.metrics.Exposition.Labels;
 import io.balsa.server.kernel.member.Kernel;
 import io.balsa.server.kernel.runtime.memory.HeapPart;

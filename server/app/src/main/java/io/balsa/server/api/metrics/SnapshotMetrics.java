@@ -4,14 +4,14 @@ import static io.balsa.server.api.metrics.Exposition.MILLIS_BUCKETS;
 import static io.balsa.server.api.metrics.Exposition.USUAL_BUCKETS;
 import static io.balsa.server.api.metrics.Exposition.doubling;
 
-import io.balsa.base.metrics.Histogram;
+import io.balsa.base.Histogram;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.metrics.Observer.SnapshotMerge;
-import io.balsa.raft.node.metrics.Observer.SnapshotMerge.Failure;
-import io.balsa.raft.node.metrics.Observer.SnapshotMerge.Trigger;
-import io.balsa.raft.node.metrics.Observer.SnapshotSave;
-import io.balsa.raft.node.metrics.Observer.TransferStep;
+import io.balsa.raft.node.observer.Observer.SnapshotMerge;
+import io.balsa.raft.node.observer.Observer.SnapshotMerge.Failure;
+import io.balsa.raft.node.observer.Observer.SnapshotMerge.Trigger;
+import io.balsa.raft.node.observer.Observer.SnapshotSave;
+import io.balsa.raft.node.observer.Observer.TransferStep;
 import io.balsa.server.api.metrics.Exposition.Distribution;
 import io.balsa.server.api.metrics.Exposition.Labels;
 

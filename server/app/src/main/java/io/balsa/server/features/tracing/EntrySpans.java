@@ -4,7 +4,7 @@ import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.codec.CommandFormat.TraceContext;
 import io.balsa.raft.core.Effect;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 import io.balsa.raft.spi.Entry;
 import io.opentelemetry.api.trace.Tracer;
 

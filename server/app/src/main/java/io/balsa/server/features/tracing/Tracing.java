@@ -2,7 +2,7 @@ package io.balsa.server.features.tracing;
 
 import io.balsa.kv.store.codec.CommandFormat.TraceContext;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 import io.balsa.server.features.tracing.RequestSpans.GrpcSpans;
 import io.balsa.server.features.tracing.RequestSpans.HttpSpans;
 import io.balsa.server.kernel.store.ReplicatedStore.WriteTracer;

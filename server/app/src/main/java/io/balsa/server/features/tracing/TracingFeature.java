@@ -6,7 +6,7 @@ import static io.balsa.server.setting.SettingType.WORD;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.observer.Observer;
 import io.balsa.server.features.Feature;
 import io.balsa.server.features.FeatureContext;
 import io.balsa.server.features.RunningFeature;

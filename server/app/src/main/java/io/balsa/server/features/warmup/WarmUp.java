@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 
-import io.balsa.raft.net.protocol.SocketFamily;
+import io.balsa.base.net.SocketFamily;
 import io.balsa.server.kernel.member.Kernel;
 import io.balsa.server.port.ClientPort;
 import io.balsa.server.port.ClientPort.Handlers;

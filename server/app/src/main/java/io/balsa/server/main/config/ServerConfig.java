@@ -11,7 +11,7 @@ import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.SharedSecret;
+import io.balsa.raft.net.SecretProofs;
 import io.balsa.raft.net.TransportOptions.TransportTiming;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.options.SnapshotOptions;
@@ -478,7 +478,7 @@ public record ServerConfig(
     public record Security(
             @Nullable ClientTls clients,
             @Nullable TlsFiles peers,
-            @Nullable SharedSecret secret,
+            @Nullable SecretProofs secret,
             @Nullable TokenFile adminToken,
             RootPassword.@Nullable Secret rootPassword,
             int bcryptCost,

@@ -7,7 +7,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
 
-import io.balsa.base.thread.Lane;
+import io.balsa.base.Lane;
 import io.balsa.base.thread.ThreadRuntime;
 import io.balsa.server.kernel.runtime.Scheduler;
 import io.balsa.server.kernel.runtime.ServiceRuntime;

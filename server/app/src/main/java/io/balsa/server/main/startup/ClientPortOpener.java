@@ -2,8 +2,8 @@ package io.balsa.server.main.startup;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.base.net.SocketFamily;
 import io.balsa.base.thread.OpenResources;
-import io.balsa.raft.net.protocol.SocketFamily;
 import io.balsa.server.api.binding.Json;
 import io.balsa.server.api.metrics.ServerMetrics;
 import io.balsa.server.kernel.member.Kernel;

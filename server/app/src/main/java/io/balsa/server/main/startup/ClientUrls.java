@@ -3,7 +3,7 @@ package io.balsa.server.main.startup;
 import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.net.PeerAddress;
+import io.balsa.raft.peer.PeerAddress;
 import io.balsa.server.kernel.membership.Address;
 import io.balsa.server.main.config.Listener;
 import io.balsa.server.main.config.ServerConfig;

@@ -6,7 +6,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.base.disk.FileDisk;
 import io.balsa.kv.store.KvStore.StoreContent;
-import io.balsa.raft.net.Identity;
+import io.balsa.raft.peer.Identity;
 import io.balsa.server.features.BackupLocation;
 import io.balsa.server.features.Backups;
 import io.balsa.server.kernel.lifecycle.Intent;

@@ -3,7 +3,7 @@ package io.balsa.server.main.startup;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
+import io.balsa.raft.peer.Identity;
 import io.balsa.server.kernel.join.InitialCluster;
 import io.balsa.server.kernel.lifecycle.Intent;
 import io.balsa.server.kernel.lifecycle.Intent.Added;

@@ -2,10 +2,10 @@ package io.balsa.server.main.startup;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.base.disk.FileDisk;
 import io.balsa.base.disk.FileStatus;
-import io.balsa.raft.log.directory.DataDirectory;
+import io.balsa.raft.data.DataDirectory;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.segment.SegmentedLog;

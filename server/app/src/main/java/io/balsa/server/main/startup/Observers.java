@@ -5,10 +5,10 @@ import io.balsa.raft.core.Event;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.metrics.Observer;
-import io.balsa.raft.node.metrics.Observer.SnapshotMerge;
-import io.balsa.raft.node.metrics.Observer.SnapshotSave;
-import io.balsa.raft.node.metrics.Observer.TransferStep;
+import io.balsa.raft.node.observer.Observer;
+import io.balsa.raft.node.observer.Observer.SnapshotMerge;
+import io.balsa.raft.node.observer.Observer.SnapshotSave;
+import io.balsa.raft.node.observer.Observer.TransferStep;
 import io.balsa.raft.spi.Entry;
 
 import java.util.Arrays;

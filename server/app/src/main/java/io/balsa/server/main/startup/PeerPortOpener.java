@@ -11,9 +11,6 @@ import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.grpc.GrpcProtocol;
 import io.balsa.raft.http.HttpProtocol;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
-import io.balsa.raft.net.PeerAddress;
-import io.balsa.raft.net.PeerListener;
 import io.balsa.raft.net.TransportOptions;
 import io.balsa.raft.net.TransportOptions.TransportTiming;
 import io.balsa.raft.net.protocol.CloseReason;
@@ -23,9 +20,12 @@ import io.balsa.raft.net.protocol.OutboundFrame;
 import io.balsa.raft.net.protocol.SocketSettings;
 import io.balsa.raft.net.protocol.TrafficKind;
 import io.balsa.raft.net.protocol.TransportProtocol;
-import io.balsa.raft.net.socket.PeerClient;
+import io.balsa.raft.net.socket.SocketClient;
 import io.balsa.raft.net.socket.SocketTransport;
 import io.balsa.raft.net.tcp.TcpProtocol;
+import io.balsa.raft.peer.Identity;
+import io.balsa.raft.peer.PeerAddress;
+import io.balsa.raft.peer.PeerListener;
 import io.balsa.server.api.metrics.ServerMetrics;
 import io.balsa.server.kernel.lifecycle.PeerNetwork;
 import io.balsa.server.kernel.lifecycle.Supervisor;
@@ -109,7 +109,7 @@ final class PeerPortOpener {
     /// Opens a client of the other members' peer ports.
     PeerNetwork openClient() {
         var own = listeners().getFirst();
-        var client = resources.add(new PeerClient(protocol(OpenPorts.ALL), own, options()));
+        var client = resources.add(new SocketClient(protocol(OpenPorts.ALL), own, options()));
         return (name, request) ->
                 client.callEach(name.peerAddress(), request.toByteString())
                         .thenApply(calls -> {

@@ -3,10 +3,10 @@ package io.balsa.server.main.startup;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.base.thread.OpenResources;
-import io.balsa.raft.log.directory.DataDirectory;
-import io.balsa.raft.net.Identity;
+import io.balsa.raft.data.DataDirectory;
+import io.balsa.raft.peer.Identity;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.server.main.config.Listener;
 import io.balsa.server.main.config.ServerConfig;

@@ -4,7 +4,7 @@ import static io.balsa.kv.store.command.Command.BumpRevision.REVISION_MAX;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.KvStore.StoreContent;
-import io.balsa.raft.log.directory.DataDirectory;
+import io.balsa.raft.data.DataDirectory;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.server.kernel.restore.RestoredStore;

@@ -2,7 +2,7 @@ package io.balsa.server.main.startup;
 
 import io.balsa.base.disk.FileDisk;
 import io.balsa.base.thread.OpenResources;
-import io.balsa.raft.log.directory.DataDirectory;
+import io.balsa.raft.data.DataDirectory;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.server.kernel.restore.Salvage;

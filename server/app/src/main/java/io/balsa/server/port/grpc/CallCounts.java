@@ -1,6 +1,6 @@
 package io.balsa.server.port.grpc;
 
-import io.balsa.base.metrics.Histogram;
+import io.balsa.base.Histogram;
 import io.grpc.BindableService;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;

@@ -2,10 +2,10 @@ package io.balsa.server.main.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.base.disk.Disk;
-import io.balsa.base.disk.DiskFile;
+import io.balsa.base.Disk;
+import io.balsa.base.DiskFile;
+import io.balsa.base.GrowingFile;
 import io.balsa.base.disk.FileDisk;
-import io.balsa.base.disk.GrowingFile;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.server.main.config.ConfigReader;
 import io.balsa.server.main.startup.Preflight.DiskSyncLatency;

@@ -2,7 +2,7 @@ package io.balsa.server.main.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.log.directory.DataDirectory;
+import io.balsa.raft.data.DataDirectory;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;

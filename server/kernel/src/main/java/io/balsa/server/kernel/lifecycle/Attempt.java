@@ -1,6 +1,6 @@
 package io.balsa.server.kernel.lifecycle;
 
-import static io.balsa.raft.core.Check.check;
+import static io.balsa.base.check.Check.check;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
@@ -8,8 +8,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.base.text.PrintableText;
 import io.balsa.raft.log.repair.LogPlan;
-import io.balsa.raft.log.repair.LogRepair;
-import io.balsa.raft.net.Identity;
+import io.balsa.raft.log.repair.PlannedRepair;
+import io.balsa.raft.peer.Identity;
 import io.balsa.server.kernel.lifecycle.Decision.Ask;
 import io.balsa.server.kernel.lifecycle.Decision.Discard;
 import io.balsa.server.kernel.lifecycle.Decision.Force;
@@ -335,7 +335,7 @@ final class Attempt {
     /// Fetches the next part that the repair needs, or ends the repair.
     ///
     /// @param progress begins the repair, or passes a response to it
-    private void continueRepair(Offline from, Callable<LogRepair> progress) throws Exception {
+    private void continueRepair(Offline from, Callable<PlannedRepair> progress) throws Exception {
         var identity = from.content().identity();
         try {
             var repair = progress.call();
@@ -347,7 +347,7 @@ final class Attempt {
                 steps.surveyAll(
                         RepairMessages.ask(needed, identity.cluster(), tickets.own()),
                         survey -> {
-                            Callable<LogRepair> accept =
+                            Callable<PlannedRepair> accept =
                                     () -> RepairMessages.accept(survey, needed, repair);
                             steps.run(() -> continueRepair(repairing, accept));
                         });

@@ -3,7 +3,7 @@ package io.balsa.server.kernel.lifecycle;
 import io.balsa.raft.log.repair.LogPlan;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
+import io.balsa.raft.peer.Identity;
 import io.balsa.server.kernel.membership.Address;
 import io.balsa.wire.v1.JoinRequest;
 

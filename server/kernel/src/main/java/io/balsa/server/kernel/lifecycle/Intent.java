@@ -2,7 +2,7 @@ package io.balsa.server.kernel.lifecycle;
 
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.net.Identity;
+import io.balsa.raft.peer.Identity;
 import io.balsa.server.kernel.membership.Address;
 import io.balsa.server.kernel.membership.Automation;
 import io.balsa.wire.v1.JoinResponse;

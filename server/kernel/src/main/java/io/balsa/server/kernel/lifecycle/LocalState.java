@@ -1,10 +1,10 @@
 package io.balsa.server.kernel.lifecycle;
 
 import io.balsa.raft.RaftState;
-import io.balsa.raft.log.repair.Damage;
+import io.balsa.raft.data.Damage;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.net.Identity;
+import io.balsa.raft.peer.Identity;
 import io.balsa.wire.v1.JoinResponse;
 
 import org.jspecify.annotations.Nullable;

@@ -5,15 +5,15 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.kv.store.files.Checkpoint;
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.kv.store.snapshot.StateRestoration;
-import io.balsa.raft.log.repair.Damage;
+import io.balsa.raft.data.Damage;
 import io.balsa.raft.log.repair.LogPlan;
-import io.balsa.raft.log.repair.LogRepair;
 import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.log.repair.PlannedRepair;
 import io.balsa.raft.log.repair.StoredMember;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.net.Identity;
 import io.balsa.raft.node.recovery.GuardedLog;
+import io.balsa.raft.peer.Identity;
 import io.balsa.server.kernel.lifecycle.LocalState.Stopped;
 import io.balsa.server.kernel.lifecycle.Platform.Storage;
 import io.balsa.server.kernel.membership.ForcedMembership;
@@ -104,7 +104,7 @@ final class OpenDirectory {
     }
 
     /// Begins to restore the log.
-    LogRepair restore(LogPlan plan) throws IOException {
+    PlannedRepair restore(LogPlan plan) throws IOException {
         close();
         if (plan.loan() != null) {
             keepValues();

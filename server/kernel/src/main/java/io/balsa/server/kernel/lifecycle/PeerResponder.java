@@ -2,7 +2,7 @@ package io.balsa.server.kernel.lifecycle;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.balsa.raft.net.Identity;
+import io.balsa.raft.peer.Identity;
 import io.balsa.server.kernel.lifecycle.Decision.Ask;
 import io.balsa.server.kernel.lifecycle.Intent.Discovery;
 import io.balsa.server.kernel.lifecycle.Stage.Offline;

@@ -1,10 +1,10 @@
 package io.balsa.server.kernel.lifecycle;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
+import io.balsa.raft.peer.Identity;
 import io.balsa.server.kernel.member.Kernel;
 import io.balsa.server.kernel.membership.Address;
 

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
+import io.balsa.base.disk.SmallFiles;
 import io.balsa.raft.log.repair.CommitRecord;
-import io.balsa.raft.log.repair.EvidenceFiles;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.net.Identity;
+import io.balsa.raft.peer.Identity;
 import io.balsa.wire.v1.JoinResponse;
 
 import java.io.IOException;
@@ -40,7 +40,7 @@ public final class RecoveryFiles {
     private static final String SUPERSEDED = "superseded.txt";
 
     private final Disk disk;
-    private final EvidenceFiles files;
+    private final SmallFiles files;
     private final CommitRecord record;
     private volatile Map<String, List<String>> peerUrls;
     private boolean hasUnwrittenUrls;
@@ -50,7 +50,7 @@ public final class RecoveryFiles {
     /// Reads the files. Changes nothing.
     public RecoveryFiles(Disk disk) throws IOException {
         this.disk = disk;
-        files = new EvidenceFiles(disk);
+        files = new SmallFiles(disk);
         record = new CommitRecord(files);
         // A damaged line is written again once the member has applied its log.
         peerUrls =

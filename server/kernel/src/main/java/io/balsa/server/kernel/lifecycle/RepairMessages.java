@@ -6,12 +6,12 @@ import com.google.protobuf.ByteString;
 
 import io.balsa.raft.core.Charter;
 import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.data.Inventory;
 import io.balsa.raft.log.CharterFormat;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.repair.CommitRecord.Milestone;
-import io.balsa.raft.log.repair.Inventory;
 import io.balsa.raft.log.repair.LogRemains.Span;
-import io.balsa.raft.log.repair.LogRepair;
+import io.balsa.raft.log.repair.PlannedRepair;
 import io.balsa.raft.log.repair.RecoveryRules;
 import io.balsa.raft.log.repair.StoredMember;
 import io.balsa.raft.log.snapshot.SnapshotId;
@@ -115,15 +115,16 @@ final class RepairMessages {
     }
 
     /// @param ticket see [Tickets]
-    static Ask ask(LogRepair.Request needed, long cluster, ByteString ticket) {
+    static Ask ask(PlannedRepair.Request needed, long cluster, ByteString ticket) {
         var request =
                 JoinRequest.newBuilder()
                         .setAction(Action.READ)
                         .setCluster(cluster)
                         .setTicket(ticket);
         switch (needed) {
-            case LogRepair.ForSnapshot(_, var position) -> request.setSnapshotPosition(position);
-            case LogRepair.ForEntries(_, var first, var lastIndex) ->
+            case PlannedRepair.ForSnapshot(_, var position) ->
+                    request.setSnapshotPosition(position);
+            case PlannedRepair.ForEntries(_, var first, var lastIndex) ->
                     request.setFirst(Survey.entry(first)).setLastIndex(lastIndex);
         }
         return new Ask(List.of(Address.parse(needed.source())), request.build());
@@ -150,16 +151,16 @@ final class RepairMessages {
     }
 
     /// Passes the response to an [#ask] on to the repair.
-    static LogRepair accept(Survey survey, LogRepair.Request needed, LogRepair repair)
+    static PlannedRepair accept(Survey survey, PlannedRepair.Request needed, PlannedRepair repair)
             throws IOException {
         if (survey.responses().isEmpty() || survey.responses().getFirst().getPayloadsCount() == 0) {
             throw new IOException(survey.describeProblems());
         }
         var payloads = survey.responses().getFirst().getPayloadsList();
         return switch (needed) {
-            case LogRepair.ForSnapshot _ ->
+            case PlannedRepair.ForSnapshot _ ->
                     repair.acceptSnapshot(payloads.getFirst().getContent().asReadOnlyByteBuffer());
-            case LogRepair.ForEntries(_, var first, _) ->
+            case PlannedRepair.ForEntries(_, var first, _) ->
                     repair.acceptEntries(entries(first, payloads));
         };
     }

@@ -2,8 +2,8 @@ package io.balsa.server.kernel.lifecycle;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.log.repair.Damage;
-import io.balsa.raft.log.repair.Damage.Kind;
+import io.balsa.raft.data.Damage;
+import io.balsa.raft.data.Damage.Kind;
 import io.balsa.raft.log.repair.RecoveryRules;
 import io.balsa.server.kernel.lifecycle.Decision.Ask;
 import io.balsa.server.kernel.lifecycle.Decision.Refuse;

@@ -3,13 +3,13 @@ package io.balsa.server.kernel.lifecycle;
 import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.joining;
 
+import io.balsa.raft.data.Inventory;
 import io.balsa.raft.log.repair.CommitRecord;
-import io.balsa.raft.log.repair.Inventory;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.net.Identity;
 import io.balsa.raft.node.recovery.GuardedLog;
+import io.balsa.raft.peer.Identity;
 import io.balsa.server.kernel.membership.Address;
 import io.balsa.server.kernel.request.FailureCauses;
 import io.balsa.server.kernel.runtime.Scheduler;

@@ -3,9 +3,9 @@ package io.balsa.server.kernel.member;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.balsa.raft.metrics.RaftCounter;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.node.member.Node;
-import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.server.kernel.runtime.Scheduler;
 import io.balsa.server.kernel.store.ReplicatedStore;
 

@@ -1,6 +1,6 @@
 package io.balsa.server.kernel.membership;
 
-import io.balsa.raft.net.PeerAddress;
+import io.balsa.raft.peer.PeerAddress;
 
 import java.net.InetSocketAddress;
 

@@ -1,6 +1,6 @@
 package io.balsa.server.kernel.membership;
 
-import io.balsa.raft.net.PeerListener;
+import io.balsa.raft.peer.PeerListener;
 
 import java.util.Comparator;
 import java.util.List;

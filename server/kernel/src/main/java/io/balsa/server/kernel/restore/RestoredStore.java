@@ -2,7 +2,7 @@ package io.balsa.server.kernel.restore;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.kv.store.auth.AuthState;

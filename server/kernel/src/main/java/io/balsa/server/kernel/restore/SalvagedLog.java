@@ -2,7 +2,7 @@ package io.balsa.server.kernel.restore;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.kv.store.files.TolerantDisk;
+import io.balsa.base.disk.TolerantDisk;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.LogRemains;
 import io.balsa.raft.log.repair.LogRemains.Piece;

@@ -1,6 +1,6 @@
 package io.balsa.server.kernel.runtime;
 
-import io.balsa.base.thread.Lane;
+import io.balsa.base.Lane;
 import io.balsa.server.kernel.runtime.memory.Ledger;
 
 import java.time.InstantSource;

@@ -10,7 +10,7 @@ import static io.balsa.server.kernel.snapshot.BoltFormat.META_BYTES;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.base.disk.DiskFile;
+import io.balsa.base.DiskFile;
 import io.balsa.server.kernel.snapshot.BoltWriter.EntryConsumer;
 
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.balsa.server.kernel.space;
 
 import io.balsa.kv.store.files.Upkeep;
-import io.balsa.raft.node.space.DiskUser;
+import io.balsa.raft.data.DiskUser;
 import io.balsa.raft.spi.DiskSpace;
 
 import java.util.ArrayList;

@@ -6,8 +6,8 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.base.metrics.Histogram;
-import io.balsa.base.thread.Lane;
+import io.balsa.base.Histogram;
+import io.balsa.base.Lane;
 import io.balsa.base.time.Backoff;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.files.Upkeep;

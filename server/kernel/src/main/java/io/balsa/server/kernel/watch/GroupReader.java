@@ -1,6 +1,6 @@
 package io.balsa.server.kernel.watch;
 
-import static io.balsa.raft.core.Check.check;
+import static io.balsa.base.check.Check.check;
 
 import static java.util.Objects.requireNonNull;
 

@@ -1,6 +1,6 @@
 package io.balsa.server.kernel.watch;
 
-import io.balsa.base.thread.Lane;
+import io.balsa.base.Lane;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;

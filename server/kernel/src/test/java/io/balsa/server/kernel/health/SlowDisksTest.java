@@ -2,7 +2,7 @@ package io.balsa.server.kernel.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.base.metrics.Histogram;
+import io.balsa.base.Histogram;
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.kernel.health.PeerReports.Known;
 import io.balsa.wire.v1.HealthReport;

@@ -1,6 +1,6 @@
 package io.balsa.server.kernel.runtime;
 
-import io.balsa.base.thread.Lane;
+import io.balsa.base.Lane;
 
 /// A lane that never runs, for tests that call its task themselves.
 public record IdleLane() implements Lane {

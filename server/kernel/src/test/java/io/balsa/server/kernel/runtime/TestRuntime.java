@@ -2,7 +2,7 @@ package io.balsa.server.kernel.runtime;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.balsa.base.thread.Lane;
+import io.balsa.base.Lane;
 import io.balsa.server.kernel.runtime.memory.Ledger;
 
 import java.time.InstantSource;

@@ -7,8 +7,8 @@ import static io.balsa.kv.store.files.FileName.RECEIVING;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.base.disk.Disk;
-import io.balsa.base.disk.GrowingFile;
+import io.balsa.base.Disk;
+import io.balsa.base.GrowingFile;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.StateFiles;
 

@@ -1,6 +1,6 @@
 package io.balsa.kv.store.files;
 
-import io.balsa.base.disk.DiskFile;
+import io.balsa.base.DiskFile;
 import io.balsa.kv.store.files.FileScan.Span;
 import io.balsa.kv.store.files.OtherFiles.Pending;
 import io.balsa.kv.store.model.ValueAddress;

@@ -5,8 +5,9 @@ import static io.balsa.kv.store.files.FileName.KEPT;
 import static io.balsa.kv.store.files.FileName.RECEIVED;
 import static io.balsa.kv.store.files.FileName.TAIL;
 
-import io.balsa.base.disk.Disk;
-import io.balsa.base.disk.DiskFile;
+import io.balsa.base.Disk;
+import io.balsa.base.DiskFile;
+import io.balsa.base.disk.TolerantDisk;
 import io.balsa.kv.store.model.ValueAddress;
 
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.balsa.kv.store.files;
 
-import io.balsa.base.disk.Disk;
-import io.balsa.base.disk.DiskFile;
+import io.balsa.base.Disk;
+import io.balsa.base.DiskFile;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.balsa.kv.store.files;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.balsa.kv.store.files;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.LostChanges;
 import io.balsa.kv.store.model.RevisionChanges;

@@ -2,8 +2,8 @@ package io.balsa.kv.store.files;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.base.disk.Disk;
-import io.balsa.base.metrics.Histogram;
+import io.balsa.base.Disk;
+import io.balsa.base.Histogram;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.LostChanges;
 import io.balsa.raft.spi.DiskSpace;
@@ -104,7 +104,7 @@ public final class Upkeep implements Closeable {
         return files.fileBytes;
     }
 
-    /// See [io.balsa.base.disk.Disk#freeBytes].
+    /// See [io.balsa.base.Disk#freeBytes].
     public long freeBytes() {
         return files.disk.freeBytes();
     }

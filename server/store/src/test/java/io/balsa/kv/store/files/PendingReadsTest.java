@@ -2,9 +2,9 @@ package io.balsa.kv.store.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.base.disk.Disk;
-import io.balsa.base.disk.DiskFile;
-import io.balsa.base.disk.GrowingFile;
+import io.balsa.base.Disk;
+import io.balsa.base.DiskFile;
+import io.balsa.base.GrowingFile;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;

@@ -1,6 +1,6 @@
 package io.balsa.simulator.property.operator;
 
-import io.balsa.raft.net.Identity;
+import io.balsa.raft.peer.Identity;
 import io.balsa.simulator.cluster.CommittedMemberships;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.property.Property;

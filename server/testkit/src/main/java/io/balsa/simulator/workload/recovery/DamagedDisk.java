@@ -2,7 +2,7 @@ package io.balsa.simulator.workload.recovery;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.fault.BitRot;

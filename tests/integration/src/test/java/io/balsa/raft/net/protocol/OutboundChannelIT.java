@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 
+import io.balsa.base.net.SocketFamily;
 import io.balsa.raft.net.TransportOptions.TransportLimits;
 import io.balsa.raft.net.TransportOptions.TransportTiming;
 import io.balsa.raft.net.message.Frames;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.base.text.RateLimitedLog;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.PeerAddress;
 import io.balsa.raft.net.socket.AddressBook.Advertised;
 import io.balsa.raft.net.socket.AddressBook.PossibleAddresses;
+import io.balsa.raft.peer.PeerAddress;
 
 import org.junit.jupiter.api.Test;
 import org.slf4j.helpers.NOPLogger;

@@ -2,14 +2,14 @@ package io.balsa.raft.net.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.net.PeerAddress;
-import io.balsa.raft.net.PeerListener;
+import io.balsa.base.net.SocketFamily;
 import io.balsa.raft.net.TransportOptions.TransportLimits;
 import io.balsa.raft.net.TransportOptions.TransportTiming;
-import io.balsa.raft.net.protocol.SocketFamily;
 import io.balsa.raft.net.protocol.SocketSettings;
 import io.balsa.raft.net.protocol.SocketSettings.SocketEventLoop;
 import io.balsa.raft.net.socket.AddressBook.PossibleAddresses;
+import io.balsa.raft.peer.PeerAddress;
+import io.balsa.raft.peer.PeerListener;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

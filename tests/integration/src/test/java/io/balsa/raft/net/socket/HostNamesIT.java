@@ -8,11 +8,11 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.protobuf.ByteString;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
-import io.balsa.raft.net.PeerAddress;
-import io.balsa.raft.net.PeerListener;
 import io.balsa.raft.net.TransportOptions;
 import io.balsa.raft.net.tcp.TcpProtocol;
+import io.balsa.raft.peer.Identity;
+import io.balsa.raft.peer.PeerAddress;
+import io.balsa.raft.peer.PeerListener;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -79,8 +79,8 @@ class HostNamesIT {
         }
     }
 
-    private static PeerClient resolvingTo(String addresses) {
-        return new PeerClient(
+    private static SocketClient resolvingTo(String addresses) {
+        return new SocketClient(
                 new TcpProtocol(),
                 new PeerListener(LOOPBACK, false, false),
                 TransportOptions.DEFAULT,

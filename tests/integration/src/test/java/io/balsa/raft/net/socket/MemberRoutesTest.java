@@ -2,18 +2,18 @@ package io.balsa.raft.net.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.base.net.SocketFamily;
 import io.balsa.base.text.RateLimitedLog;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
-import io.balsa.raft.net.SharedSecret;
+import io.balsa.raft.net.SecretProofs;
 import io.balsa.raft.net.TransportOptions.TransportLimits;
 import io.balsa.raft.net.TransportOptions.TransportTiming;
-import io.balsa.raft.net.protocol.SocketFamily;
 import io.balsa.raft.net.protocol.SocketSettings;
 import io.balsa.raft.net.protocol.SocketSettings.PeerTls;
 import io.balsa.raft.net.protocol.SocketSettings.SocketEventLoop;
 import io.balsa.raft.net.tcp.TcpProtocol;
+import io.balsa.raft.peer.Identity;
 import io.balsa.tls.TlsPolicy.Verification;
 
 import org.jspecify.annotations.Nullable;
@@ -51,7 +51,7 @@ class MemberRoutesTest {
 
     @Test
     void theSecretMakesAnUnlistedMemberKnown() {
-        assertThat(routes(null, SharedSecret.of("0123456789abcdef")).isKnown(UNLISTED)).isTrue();
+        assertThat(routes(null, SecretProofs.of("0123456789abcdef")).isKnown(UNLISTED)).isTrue();
     }
 
     @Test
@@ -70,7 +70,7 @@ class MemberRoutesTest {
         assertThat(counters.statistics().peers()).containsOnlyKeys(MemberId.of(3));
     }
 
-    private MemberRoutes routes(@Nullable PeerTls tls, @Nullable SharedSecret secret) {
+    private MemberRoutes routes(@Nullable PeerTls tls, @Nullable SecretProofs secret) {
         var self = new Identity(1, MemberId.of(1));
         var context =
                 new ConnectionContext(

@@ -4,18 +4,18 @@ import static io.balsa.raft.testkit.contract.Polling.until;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.base.net.SocketFamily;
 import io.balsa.base.text.RateLimitedLog;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.PeerAddress;
 import io.balsa.raft.net.TransportOptions.TransportLimits;
 import io.balsa.raft.net.TransportOptions.TransportTiming;
 import io.balsa.raft.net.protocol.Disconnect;
-import io.balsa.raft.net.protocol.SocketFamily;
 import io.balsa.raft.net.protocol.SocketSettings;
 import io.balsa.raft.net.protocol.SocketSettings.SocketEventLoop;
 import io.balsa.raft.net.protocol.TrafficKind;
 import io.balsa.raft.net.socket.AddressBook.PossibleAddresses;
+import io.balsa.raft.peer.PeerAddress;
 import io.balsa.raft.testkit.network.Mailbox;
 
 import org.junit.jupiter.api.AfterEach;

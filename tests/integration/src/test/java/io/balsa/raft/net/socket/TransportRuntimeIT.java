@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.base.thread.Lane;
+import io.balsa.base.Lane;
+import io.balsa.base.net.SocketFamily;
 import io.balsa.base.thread.ThreadRuntime;
-import io.balsa.raft.net.protocol.SocketFamily;
 import io.balsa.raft.net.protocol.SocketSettings.SocketEventLoop;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;

@@ -10,12 +10,12 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
-import io.balsa.raft.net.PeerAddress;
-import io.balsa.raft.net.PeerListener;
 import io.balsa.raft.net.TransportOptions;
-import io.balsa.raft.net.socket.PeerClient;
+import io.balsa.raft.net.socket.SocketClient;
 import io.balsa.raft.net.socket.SocketTransport;
+import io.balsa.raft.peer.Identity;
+import io.balsa.raft.peer.PeerAddress;
+import io.balsa.raft.peer.PeerListener;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.testkit.network.Mailbox;
 import io.balsa.tls.Credentials;
@@ -56,7 +56,7 @@ class PeerVerificationIT {
         var listener = new PeerListener(PeerAddress.parse("127.0.0.1:0"), false, true);
 
         try (var two = open(TWO, files, Map.of());
-                var client = new PeerClient(new TcpProtocol(), listener, options)) {
+                var client = new SocketClient(new TcpProtocol(), listener, options)) {
             two.serve((_, caller) -> completedFuture(copyFromUtf8(caller)));
             var response = client.call(new PeerAddress("127.0.0.1", two.port()), copyFromUtf8("a"));
 

@@ -3,12 +3,12 @@ package io.balsa.raft.net.tcp;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
-import io.balsa.raft.net.PeerAddress;
 import io.balsa.raft.net.TransportOptions;
 import io.balsa.raft.net.TransportOptions.TransportLimits;
 import io.balsa.raft.net.TransportOptions.TransportTiming;
 import io.balsa.raft.net.socket.SocketTransport;
+import io.balsa.raft.peer.Identity;
+import io.balsa.raft.peer.PeerAddress;
 import io.balsa.raft.testkit.network.LoopbackNetwork;
 import io.balsa.tls.Credentials;
 

@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.Identity;
+import io.balsa.raft.peer.Identity;
 import io.balsa.server.VirtualMembers;
 import io.balsa.server.kernel.membership.Address;
 import io.balsa.server.kernel.pipeline.AuditSink;

@@ -3,7 +3,7 @@ package io.balsa.server.kernel.lifecycle;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.server.VirtualMembers;
 import io.balsa.server.kernel.lifecycle.Deployment.History;
 import io.balsa.server.kernel.lifecycle.Deployment.Read;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.node.metrics.RaftCounter;
+import io.balsa.raft.metrics.RaftCounter;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.server.api.binding.GrpcService;

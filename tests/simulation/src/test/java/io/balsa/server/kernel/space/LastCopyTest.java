@@ -2,7 +2,7 @@ package io.balsa.server.kernel.space;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.base.disk.Disk;
+import io.balsa.base.Disk;
 import io.balsa.raft.model.MembershipChange.AddVoters;
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;

@@ -1,11 +1,11 @@
 package io.balsa.raft.log.snapshot.file;
 
-import io.balsa.base.disk.Disk;
-import io.balsa.base.disk.GrowingFile;
+import io.balsa.base.Disk;
+import io.balsa.base.GrowingFile;
 import io.balsa.base.disk.MemoryDisk;
 import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.data.CorruptSnapshotException;
 import io.balsa.raft.log.directory.QuarantinedFiles;
-import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.OpenSnapshot;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotRules;

@@ -5,7 +5,7 @@ import static io.balsa.raft.log.snapshot.file.SnapshotFormat.BLOCK_BYTES;
 import static io.balsa.raft.log.snapshot.file.SnapshotFormat.CONTENT_BYTES;
 import static io.balsa.raft.log.snapshot.file.SnapshotFormat.SUM_BYTES;
 
-import io.balsa.base.disk.DiskFile;
+import io.balsa.base.DiskFile;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -4,7 +4,7 @@ import static io.balsa.raft.log.snapshot.file.SnapshotFormat.BLOCK_BYTES;
 import static io.balsa.raft.log.snapshot.file.SnapshotFormat.CONTENT_BYTES;
 import static io.balsa.raft.log.snapshot.file.SnapshotFormat.SUM_BYTES;
 
-import io.balsa.base.disk.GrowingFile;
+import io.balsa.base.GrowingFile;
 import io.balsa.raft.log.snapshot.file.SnapshotFormat.SnapshotFooter;
 
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.balsa.raft.log.snapshot.file;
 
 import static io.balsa.raft.log.snapshot.file.SnapshotFormat.corruption;
 
-import io.balsa.base.disk.DiskFile;
-import io.balsa.raft.log.snapshot.CorruptSnapshotException;
+import io.balsa.base.DiskFile;
+import io.balsa.raft.data.CorruptSnapshotException;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

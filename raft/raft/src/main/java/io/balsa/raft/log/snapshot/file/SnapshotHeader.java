@@ -2,12 +2,12 @@ package io.balsa.raft.log.snapshot.file;
 
 import static io.balsa.raft.log.snapshot.file.SnapshotFormat.corruption;
 
-import io.balsa.base.disk.DiskFile;
+import io.balsa.base.DiskFile;
 import io.balsa.raft.core.Charter;
 import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.data.CorruptSnapshotException;
 import io.balsa.raft.log.CharterFormat;
 import io.balsa.raft.log.MembershipFormat;
-import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MembershipEntry;

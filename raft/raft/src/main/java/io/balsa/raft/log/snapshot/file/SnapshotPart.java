@@ -1,7 +1,7 @@
 package io.balsa.raft.log.snapshot.file;
 
-import io.balsa.base.disk.Disk;
-import io.balsa.base.disk.DiskFile;
+import io.balsa.base.Disk;
+import io.balsa.base.DiskFile;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.file.SnapshotFormat.SnapshotFooter;

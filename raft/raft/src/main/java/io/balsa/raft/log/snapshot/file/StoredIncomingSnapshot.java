@@ -1,9 +1,9 @@
 package io.balsa.raft.log.snapshot.file;
 
-import io.balsa.base.disk.Disk;
-import io.balsa.base.disk.GrowingFile;
+import io.balsa.base.Disk;
+import io.balsa.base.GrowingFile;
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.snapshot.CorruptSnapshotException;
+import io.balsa.raft.data.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotRules;
 import io.balsa.raft.log.snapshot.SnapshotRules.SnapshotGapException;

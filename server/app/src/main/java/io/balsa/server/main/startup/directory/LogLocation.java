@@ -4,7 +4,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.balsa.base.disk.FileDisk;
 import io.balsa.base.disk.FileStatus;
-import io.balsa.raft.log.directory.DataDirectory;
+import io.balsa.raft.data.DataDirectory;
 
 import org.jspecify.annotations.Nullable;
 

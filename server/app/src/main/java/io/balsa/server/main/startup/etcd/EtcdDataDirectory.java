@@ -11,7 +11,7 @@ import com.google.protobuf.UnknownFieldSet;
 
 import io.balsa.base.disk.FileDisk;
 import io.balsa.base.disk.FileStatus;
-import io.balsa.raft.log.directory.DataDirectory;
+import io.balsa.raft.data.DataDirectory;
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.kernel.codec.Sha256;
 import io.balsa.server.kernel.join.InitialCluster;

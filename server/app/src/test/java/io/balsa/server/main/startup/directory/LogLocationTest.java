@@ -3,7 +3,7 @@ package io.balsa.server.main.startup.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.balsa.raft.log.directory.DataDirectory;
+import io.balsa.raft.data.DataDirectory;
 import io.balsa.raft.model.MemberId;
 
 import org.junit.jupiter.api.AfterEach;

@@ -1,0 +1,5 @@
+/// Checks of invariants.
+@NullMarked
+package io.balsa.base.check;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,56 @@
+package io.balsa.base.disk;
+
+import io.balsa.base.Disk;
+import io.balsa.base.GrowingFile;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/// Small files in a member's directory `recovery`, each of which is read and replaced as a whole.
+/// Thread-safe.
+public final class SmallFiles {
+    private static final String UNFINISHED = "unfinished";
+    private static final int BYTES_MAX = 1 << 20;
+
+    private final Disk disk;
+
+    public SmallFiles(Disk disk) {
+        this.disk = disk;
+    }
+
+    /// Fills a file.
+    public interface Content {
+        void writeTo(GrowingFile file) throws IOException;
+    }
+
+    public Disk disk() {
+        return disk;
+    }
+
+    /// Empty if there is no such file.
+    public ByteBuffer read(String name) throws IOException {
+        if (!disk.exists(name)) {
+            return ByteBuffer.allocate(0);
+        }
+        try (var file = disk.open(name)) {
+            var bytes = ByteBuffer.allocate((int) Math.min(file.size(), BYTES_MAX));
+            file.read(0, bytes);
+            return bytes.flip();
+        }
+    }
+
+    /// Replaces a file, durably and atomically.
+    public void write(String name, ByteBuffer content) throws IOException {
+        write(name, file -> file.append(content));
+    }
+
+    /// Replaces a file with one that is too large for the heap.
+    public synchronized void write(String name, Content content) throws IOException {
+        disk.delete(UNFINISHED);
+        try (var file = disk.grow(UNFINISHED)) {
+            content.writeTo(file);
+            file.sync();
+        }
+        disk.rename(UNFINISHED, name);
+    }
+}
