@@ -103,6 +103,7 @@ nav:
       - docs/embed/many-groups.md
       - docs/embed/disk-space.md
       - docs/embed/upgrades.md
+      - docs/embed/managed.md
       - docs/embed/member.md
       - docs/embed/openraft-names.md
   - Design:

@@ -49,6 +49,11 @@
           <sourceFileIncludes>
             <include>io/balsa/raft/*.java</include>
             <include>io/balsa/raft/spi/*.java</include>
+            <include>io/balsa/raft/data/*.java</include>
+            <include>io/balsa/raft/managed/*.java</include>
+            <include>io/balsa/raft/metrics/*.java</include>
+            <include>io/balsa/raft/peer/*.java</include>
+            <include>io/balsa/base/*.java</include>
           </sourceFileIncludes>
         </configuration>
       </plugin>

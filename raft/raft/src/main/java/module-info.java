@@ -18,6 +18,7 @@ module io.balsa.raft {
     exports io.balsa.raft.spi;
     exports io.balsa.base;
     exports io.balsa.raft.data;
+    exports io.balsa.raft.managed;
     exports io.balsa.raft.metrics;
     exports io.balsa.raft.peer;
     exports io.balsa.base.disk to

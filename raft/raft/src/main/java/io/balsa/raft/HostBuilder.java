@@ -27,6 +27,7 @@ import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
 import io.balsa.raft.peer.Identity;
 import io.balsa.raft.peer.PeerAddress;
+import io.balsa.raft.peer.SharedSecret;
 import io.balsa.raft.spi.Transport;
 import io.balsa.tls.Credentials;
 import io.balsa.tls.TlsException;
@@ -55,8 +56,8 @@ public abstract sealed class HostBuilder<B extends HostBuilder<B>>
     private ClusterName cluster = new ClusterName("balsa");
     private @Nullable PeerAddress listen;
     private @Nullable Path dataDirectory;
-    private Duration heartbeatInterval = Duration.ofMillis(100);
-    private Duration electionTimeout = Duration.ofSeconds(1);
+    private Duration heartbeatInterval = Duration.ofNanos(Timing.DEFAULT.heartbeatNanos());
+    private Duration electionTimeout = Duration.ofNanos(Timing.DEFAULT.electionMinNanos());
     private NodeLimits nodeLimits = NodeLimits.DEFAULT;
     private ProtocolOptions options;
     private SnapshotPolicy snapshots;
@@ -191,7 +192,7 @@ public abstract sealed class HostBuilder<B extends HostBuilder<B>>
     ///
     /// @throws IllegalArgumentException above 8 MiB, half of the largest message between members
     public B commandBytesMax(int bytes) {
-        var most = TransportOptions.DEFAULT.limits().frameBytesMax() / 2;
+        var most = TransportOptions.DEFAULT.limits().commandBytesMax();
         if (bytes > most) {
             throw new IllegalArgumentException(
                     "commandBytesMax must be at most %d: split larger commands".formatted(most));
@@ -265,7 +266,7 @@ public abstract sealed class HostBuilder<B extends HostBuilder<B>>
     ///
     /// @param secrets one, or the old and the new one during a rotation
     public B secret(String... secrets) {
-        secret = SecretProofs.of(secrets);
+        secret = new SecretProofs(SharedSecret.of(secrets));
         return self();
     }
 

@@ -32,6 +32,8 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
             List.of(
                     module("raft/core", "io.balsa.raft.core..", List.of(), LANGUAGE),
                     module("raft/core", "io.balsa.raft.model..", List.of(), LANGUAGE),
+                    module("raft/core", "io.balsa.base.check..", List.of(), LANGUAGE),
+                    module("raft/raft", "io.balsa.base.net..", List.of(), with("io.netty..")),
                     module("raft/raft", "io.balsa.base..", List.of(), with("org.slf4j..")),
                     module(
                             "raft/raft",

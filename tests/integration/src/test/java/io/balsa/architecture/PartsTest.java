@@ -105,7 +105,9 @@ class PartsTest {
                                     "io.balsa.raft.node..")
                             .and(DescribedPredicate.not(BUILDERS.or(hostApi()))),
                     resideInAnyPackage("io.balsa.raft.host..").or(hostApi()),
-                    BUILDERS.or(resideInAnyPackage("io.balsa.raft.micrometer")));
+                    BUILDERS.or(
+                            resideInAnyPackage(
+                                    "io.balsa.raft.managed", "io.balsa.raft.micrometer")));
 
     /// A class belongs to the first part that claims it.
     private static final List<DescribedPredicate<JavaClass>> PARTS =
@@ -144,6 +146,29 @@ class PartsTest {
     @Test
     void packagesAreFreeOfCycles() {
         slices().matching(ROOT + ".(**)").should().beFreeOfCycles().check(Classes.BALSA);
+    }
+
+    /// The add-ons `grpc`, `http` and `rocksdb` have modules of their own, which export them.
+    @Test
+    void theServerUsesOnlyBaseAndWhatTheLibraryExports() {
+        var exported =
+                PublicApi.exportedBy(
+                        "raft/core", "raft/raft", "raft/transports", "raft/log-rocksdb");
+        var insides = resideInAnyPackage("io.balsa.raft..").and(DescribedPredicate.not(exported));
+        var server =
+                List.of(
+                        "io.balsa.kv..",
+                        ROOT + "..",
+                        "io.balsa.cli..",
+                        "io.balsa.embedded..",
+                        "io.balsa.s3..");
+
+        assertThat(
+                        dependenciesFrom(server)
+                                .filter(use ->
+                                        insides.test(use.getTargetClass().getBaseComponentType()))
+                                .map(Dependency::getDescription))
+                .isEmpty();
     }
 
     /// It knows of callers and their memory, but of no service and no key.

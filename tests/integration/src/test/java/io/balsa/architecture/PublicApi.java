@@ -1,7 +1,10 @@
 package io.balsa.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaMember;
@@ -12,10 +15,26 @@ import com.tngtech.archunit.core.domain.properties.HasModifiers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// What an application can see of some packages.
 final class PublicApi {
     private PublicApi() {}
+
+    /// The classes in the packages that these Maven modules export to everyone.
+    static DescribedPredicate<JavaClass> exportedBy(String... modules) {
+        var export = Pattern.compile("exports ([\\w.]+);");
+        return resideInAnyPackage(
+                Stream.of(modules)
+                        .map(module ->
+                                SourceTree.read(
+                                        SourceTree.ROOT.resolve(
+                                                module, "src/main/java/module-info.java")))
+                        .flatMap(descriptor -> export.matcher(descriptor).results())
+                        .map(found -> found.group(1))
+                        .toArray(String[]::new));
+    }
 
     static List<JavaClass> types(Predicate<JavaClass> packages) {
         return Classes.BALSA.stream().filter(packages).filter(PublicApi::isVisible).toList();

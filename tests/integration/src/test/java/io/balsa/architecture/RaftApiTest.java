@@ -1,5 +1,6 @@
 package io.balsa.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,13 +8,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 
+import io.balsa.tls.Credentials;
+
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.regex.Pattern;
 
-/// The Raft library's API is small, and is all that an application needs.
+/// The Raft library's API is small, and is all that an application needs, unless it manages the
+/// life of its members itself.
 class RaftApiTest {
     private static final DescribedPredicate<JavaClass> API =
             resideInAnyPackage("io.balsa.raft", "io.balsa.raft.model", "io.balsa.raft.spi");
@@ -37,6 +41,21 @@ class RaftApiTest {
                                 API,
                                 type ->
                                         other.test(type.getBaseComponentType())
+                                                && !type.getBaseComponentType().isPrimitive()))
+                .isEmpty();
+    }
+
+    /// Credentials come from `balsa-tls`, for those who use that.
+    @Test
+    void noExportedPackageMentionsTheInsides() {
+        var exported = PublicApi.exportedBy("raft/core", "raft/raft");
+        var allowed = exported.or(JAVA).or(equivalentTo(Credentials.class));
+
+        assertThat(
+                        PublicApi.mentions(
+                                exported,
+                                type ->
+                                        !allowed.test(type.getBaseComponentType())
                                                 && !type.getBaseComponentType().isPrimitive()))
                 .isEmpty();
     }

@@ -7,16 +7,16 @@ import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.raft.log.ContractViolation;
 import io.balsa.raft.log.MembershipFormat;
+import io.balsa.raft.managed.ManagedMember;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
+import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.member.Node;
-import io.balsa.raft.node.observer.Observer;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogWrite;
-import io.balsa.server.main.startup.Wiring;
+import io.balsa.server.main.config.RaftSettings;
+import io.balsa.simulator.cluster.SimulatedPeerPort;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -53,7 +53,7 @@ class CheckedContractsTest {
         assertThat(node.termination()).isNotDone();
     }
 
-    private Node<LazyResult> startOnALogThatChanges(boolean isChecked) throws IOException {
+    private ManagedMember<LazyResult> startOnALogThatChanges(boolean isChecked) throws IOException {
         var checks = Map.of("internal.check_contracts", Boolean.toString(isChecked));
         var member = members.add(VirtualMembers.settings(1, 1, checks));
         var process = member.host().boot().control();
@@ -62,15 +62,13 @@ class CheckedContractsTest {
         }
         var stores = member.openStores();
         stores.log().write(new LogWrite(null, 1, List.of(blank(2))));
-        var environment =
-                new RaftSetup.Environment(
-                        process,
-                        stores.log(),
-                        stores.snapshots(),
-                        members.cluster().peers().transport(member.id(), process),
-                        new SplittableRandom(1),
-                        Observer.NONE);
-        return Node.start(Wiring.raftSetup(member.config(), new KvStore(), environment));
+        var port =
+                new SimulatedPeerPort(
+                        members.cluster().peers().transport(member.id(), process), GroupId.FIRST);
+        return RaftSettings.applied(member.config(), ManagedMember.of(new KvStore()))
+                .runtime(process)
+                .random(new SplittableRandom(1))
+                .start(stores, port);
     }
 
     /// The member is a single-member cluster.

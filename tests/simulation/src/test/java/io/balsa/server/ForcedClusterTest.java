@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.managed.ForcedMembership;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.spi.LogWrite;
-import io.balsa.server.kernel.membership.ForcedMembership;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.ClusterGrpc;
@@ -124,7 +124,7 @@ class ForcedClusterTest {
     @Test
     void aMemberWithoutDataHasNothingToForce() throws IOException {
         try (var stores = members.add(VirtualMembers.settings(1, 3, Map.of())).openStores()) {
-            assertThat(ForcedMembership.prepare(stores.log(), stores.snapshots())).isEmpty();
+            assertThat(ForcedMembership.prepare(stores)).isEmpty();
         }
     }
 
@@ -139,7 +139,7 @@ class ForcedClusterTest {
         assertThatIOException()
                 .isThrownBy(() -> {
                     try (var stores = member.openStores()) {
-                        ForcedMembership.prepare(stores.log(), stores.snapshots());
+                        ForcedMembership.prepare(stores);
                     }
                 })
                 .withMessageContaining("discarded corrupt data");

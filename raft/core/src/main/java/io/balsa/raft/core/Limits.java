@@ -34,6 +34,36 @@ public record Limits(
         }
     }
 
+    public Limits withMessageEntriesMax(int entries) {
+        return new Limits(
+                entries,
+                messageBytesMax,
+                inFlightMessagesMax,
+                inFlightBytesMax,
+                uncommittedEntriesMax,
+                uncommittedBytesMax);
+    }
+
+    public Limits withInFlight(int messages, long bytes) {
+        return new Limits(
+                messageEntriesMax,
+                messageBytesMax,
+                messages,
+                bytes,
+                uncommittedEntriesMax,
+                uncommittedBytesMax);
+    }
+
+    public Limits withUncommittedBytesMax(long bytes) {
+        return new Limits(
+                messageEntriesMax,
+                messageBytesMax,
+                inFlightMessagesMax,
+                inFlightBytesMax,
+                uncommittedEntriesMax,
+                bytes);
+    }
+
     /// After this many messages with entries, half of a follower's window may be full.
     int halfWindowMessages() {
         return (int) Math.min(inFlightMessagesMax, inFlightBytesMax / messageBytesMax) / 2;

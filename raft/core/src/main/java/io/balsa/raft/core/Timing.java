@@ -8,6 +8,8 @@ package io.balsa.raft.core;
 /// @param electionMaxNanos the maximum election timeout; each timeout is randomized to avoid split
 ///   votes (§5.2)
 public record Timing(long heartbeatNanos, long electionMinNanos, long electionMaxNanos) {
+    public static final Timing DEFAULT = new Timing(100_000_000, 1_000_000_000, 2_000_000_000);
+
     public Timing {
         if (heartbeatNanos <= 0) {
             throw new IllegalArgumentException("the heartbeat interval must be positive");

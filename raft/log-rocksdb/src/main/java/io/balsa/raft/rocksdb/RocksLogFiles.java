@@ -18,7 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
-/// The files of a [RocksLog], for the server. This class is not a part of the API.
+/// The files of a [RocksLog], for a managed member. Only its constructor and the
+/// methods of [io.balsa.raft.data.StoredLog] are API.
 ///
 ///     database          the log
 ///     database.new      one that is being created

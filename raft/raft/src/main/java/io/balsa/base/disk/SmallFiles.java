@@ -6,16 +6,18 @@ import io.balsa.base.GrowingFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// Small files in a member's directory `recovery`, each of which is read and replaced as a whole.
-/// Thread-safe.
+/// Small files in one directory, each of which is read and replaced as a whole. Thread-safe.
 public final class SmallFiles {
-    private static final String UNFINISHED = "unfinished";
     private static final int BYTES_MAX = 1 << 20;
 
     private final Disk disk;
+    private final String unfinished;
 
-    public SmallFiles(Disk disk) {
+    /// @param unfinished the name of the file that is being written. Each user of `disk` needs its
+    ///   own
+    public SmallFiles(Disk disk, String unfinished) {
         this.disk = disk;
+        this.unfinished = unfinished;
     }
 
     /// Fills a file.
@@ -46,11 +48,11 @@ public final class SmallFiles {
 
     /// Replaces a file with one that is too large for the heap.
     public synchronized void write(String name, Content content) throws IOException {
-        disk.delete(UNFINISHED);
-        try (var file = disk.grow(UNFINISHED)) {
+        disk.delete(unfinished);
+        try (var file = disk.grow(unfinished)) {
             content.writeTo(file);
             file.sync();
         }
-        disk.rename(UNFINISHED, name);
+        disk.rename(unfinished, name);
     }
 }

@@ -1,14 +1,12 @@
 package io.balsa.raft.data;
 
-import io.balsa.raft.node.space.SharedDisk;
-
 import java.util.concurrent.CompletionStage;
 
 /// Files that a state machine keeps on its member's disk, and whose space it frees in the
-/// background: see [SharedDisk#register].
+/// background.
 ///
-/// The methods are called on the thread that measures the disk. They must not block, because the
-/// member stops taking entries if the disk is not measured. One that throws ends the registration.
+/// The methods are called on the member's own threads. They must not block, because the member
+/// stops taking entries if the disk is not measured. One that throws ends the registration.
 public interface DiskUser {
     /// What the files take, and may free.
     ///
@@ -24,4 +22,10 @@ public interface DiskUser {
     /// of space. The member takes its next portion of entries when the result has completed, or
     /// after 5 s.
     CompletionStage<?> reclaim();
+
+    /// Whether a file waits to be repaired from other members. A new member is not promoted before
+    /// that, because the voters that it replaces may have the only copy. Called on the event loop.
+    default boolean isDamaged() {
+        return false;
+    }
 }

@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.balsa.base.Lane;
 import io.balsa.base.LaneRuntime;
-import io.balsa.base.disk.SmallFiles;
 import io.balsa.base.thread.Callbacks;
 import io.balsa.base.thread.FailFastRuntime;
 import io.balsa.raft.HostStatus;
@@ -116,7 +115,7 @@ public final class RunningHost<R> implements RaftHost<R> {
 
     private static <R> RunningHost<R> start(HostSetup<R> setup) throws IOException {
         var environment = setup.environment();
-        var record = new CommitRecord(new SmallFiles(environment.disk().directory("recovery")));
+        var record = new CommitRecord(environment.disk().directory("recovery"));
         var files = environment.disk().directory("log");
         if (setup.hosts().size() == 1
                 && record.committed().index() > 0

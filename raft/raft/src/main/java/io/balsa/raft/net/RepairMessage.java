@@ -34,7 +34,7 @@ public sealed interface RepairMessage {
     /// Asks for a [Report].
     record ReportRequest() implements Request {}
 
-    /// What a member has: see `RecoveryRules.Peer`.
+    /// What a member has: see `PeerData`.
     record Report(
             @Nullable MemberId leader,
             EntryId last,

@@ -89,6 +89,11 @@ public record TransportOptions(
                                 + FRAME_BYTES_LIMIT);
             }
         }
+
+        /// The size of the largest command, which leaves room for the rest of its frame.
+        public int commandBytesMax() {
+            return frameBytesMax / 2;
+        }
     }
 
     /// The timeouts of a transport, in nanoseconds.

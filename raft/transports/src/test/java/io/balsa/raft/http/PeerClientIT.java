@@ -3,6 +3,7 @@ package io.balsa.raft.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.google.protobuf.ByteString;
@@ -14,12 +15,14 @@ import io.balsa.raft.net.socket.SocketClient;
 import io.balsa.raft.peer.Identity;
 import io.balsa.raft.peer.PeerAddress;
 import io.balsa.raft.peer.PeerListener;
+import io.balsa.raft.peer.SharedSecret;
 
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,8 +31,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 @Timeout(120)
 class PeerClientIT {
     private static final TransportOptions OPEN = TransportOptions.DEFAULT;
-    private static final TransportOptions SECRET = OPEN.with(SecretProofs.of("0123456789abcdef"));
-    private static final TransportOptions OTHER = OPEN.with(SecretProofs.of("fedcba9876543210"));
+    private static final TransportOptions SECRET =
+            OPEN.with(new SecretProofs(SharedSecret.of("0123456789abcdef")));
+    private static final TransportOptions OTHER =
+            OPEN.with(new SecretProofs(SharedSecret.of("fedcba9876543210")));
 
     private final AtomicInteger executions = new AtomicInteger();
 
@@ -75,9 +80,9 @@ class PeerClientIT {
                 var client = new SocketClient(kind.protocol(), plaintext, ofCaller)) {
             member.serve((request, _) -> {
                 executions.incrementAndGet();
-                return new CompletableFuture<ByteString>()
+                return new CompletableFuture<ByteBuffer>()
                         .completeOnTimeout(
-                                ByteString.copyFromUtf8(request.toStringUtf8().repeat(repeats)),
+                                UTF_8.encode(UTF_8.decode(request).toString().repeat(repeats)),
                                 120,
                                 MILLISECONDS);
             });

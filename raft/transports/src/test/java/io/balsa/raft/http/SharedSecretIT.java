@@ -11,6 +11,7 @@ import io.balsa.raft.net.TransportOptions;
 import io.balsa.raft.net.socket.SocketTransport;
 import io.balsa.raft.peer.Identity;
 import io.balsa.raft.peer.PeerAddress;
+import io.balsa.raft.peer.SharedSecret;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.testkit.network.Mailbox;
 
@@ -38,20 +39,32 @@ class SharedSecretIT {
     @ParameterizedTest
     @EnumSource
     void acceptsAMemberWithTheSecret(TransportKind carrier) throws IOException {
-        expectDelivered(carrier, SecretProofs.of(OLD), SecretProofs.of(OLD));
+        expectDelivered(
+                carrier,
+                new SecretProofs(SharedSecret.of(OLD)),
+                new SecretProofs(SharedSecret.of(OLD)));
     }
 
     @ParameterizedTest
     @EnumSource
     void acceptsBothSecretsDuringRotation(TransportKind carrier) throws IOException {
-        expectDelivered(carrier, SecretProofs.of(OLD), SecretProofs.of(NEW, OLD));
-        expectDelivered(carrier, SecretProofs.of(OLD, NEW), SecretProofs.of(NEW));
+        expectDelivered(
+                carrier,
+                new SecretProofs(SharedSecret.of(OLD)),
+                new SecretProofs(SharedSecret.of(NEW, OLD)));
+        expectDelivered(
+                carrier,
+                new SecretProofs(SharedSecret.of(OLD, NEW)),
+                new SecretProofs(SharedSecret.of(NEW)));
     }
 
     @ParameterizedTest
     @EnumSource
     void rejectsAMemberWithAnotherSecret(TransportKind carrier) throws IOException {
-        expectRejected(carrier, SecretProofs.of(OLD), SecretProofs.of(NEW));
+        expectRejected(
+                carrier,
+                new SecretProofs(SharedSecret.of(OLD)),
+                new SecretProofs(SharedSecret.of(NEW)));
 
         lines.await("member 2 does not know the shared secret of member 1", "give all members");
     }
@@ -59,7 +72,7 @@ class SharedSecretIT {
     @ParameterizedTest
     @EnumSource
     void rejectsAMemberWithoutASecretAndBothLogIt(TransportKind carrier) throws IOException {
-        expectRejected(carrier, null, SecretProofs.of(NEW));
+        expectRejected(carrier, null, new SecretProofs(SharedSecret.of(NEW)));
 
         lines.await("member 2 at", "member 1 has no shared secret, and member 2 has one");
         lines.await("was rejected", "member 1 has no shared secret, and member 2 has one");
@@ -68,7 +81,7 @@ class SharedSecretIT {
     @ParameterizedTest
     @EnumSource
     void distrustsAMemberThatRequiresNoSecret(TransportKind carrier) throws IOException {
-        expectRejected(carrier, SecretProofs.of(OLD), null);
+        expectRejected(carrier, new SecretProofs(SharedSecret.of(OLD)), null);
 
         lines.await("member 2 at", "member 2 has no shared secret, and member 1 has one");
     }

@@ -1,6 +1,6 @@
 package io.balsa.server.features;
 
-import io.balsa.raft.node.observer.Observer;
+import io.balsa.raft.metrics.MemberObserver;
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.api.metrics.Exposition;
 import io.balsa.server.port.ClientPort.Handlers;
@@ -46,7 +46,7 @@ public interface RunningFeature {
     }
 
     /// Sees what the Raft node does.
-    default List<Observer> observers() {
+    default List<MemberObserver> observers() {
         return List.of();
     }
 

@@ -19,13 +19,10 @@ import io.balsa.kv.store.files.RevisionFileReport;
 import io.balsa.kv.store.snapshot.StateRestoration;
 import io.balsa.raft.data.CorruptSnapshotException;
 import io.balsa.raft.data.DataDirectory;
-import io.balsa.raft.log.MembershipFormat;
-import io.balsa.raft.log.repair.LogFiles;
-import io.balsa.raft.log.repair.MemberStores;
-import io.balsa.raft.log.repair.SegmentFiles;
-import io.balsa.raft.log.segment.SegmentCheck;
-import io.balsa.raft.log.segment.SegmentedLog;
-import io.balsa.raft.log.snapshot.file.SnapshotCheck;
+import io.balsa.raft.data.OpenData;
+import io.balsa.raft.data.SegmentReport;
+import io.balsa.raft.data.StoredLog;
+import io.balsa.raft.managed.DataFiles;
 import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;
@@ -77,7 +74,7 @@ public final class DataCommand {
         }
 
         static Disks of(DataDirectory directory) throws IOException {
-            var logs = new LogDirectories(directory, SegmentedLog.SEGMENT_BYTES);
+            var logs = new LogDirectories(directory, DataFiles.SEGMENT_BYTES);
             return new Disks(
                     directory,
                     logs,
@@ -85,18 +82,17 @@ public final class DataCommand {
                     directory.disk(Subdirectories.REVISIONS));
         }
 
-        MemberStores stores(ReadProgress read) throws IOException {
-            return MemberStores.open(log(read), read.counting(snapshots), false);
+        OpenData stores(ReadProgress read) throws IOException {
+            return DataFiles.open(log(read), read.counting(snapshots));
         }
 
         /// RocksDB reads its own files, so with a RocksDB log only snapshot reads count as
         /// progress.
-        private LogFiles log(ReadProgress read) throws IOException {
-            var log = logs.files(kind());
-            if (log instanceof SegmentFiles(var disk, var segmentBytes)) {
-                log = new SegmentFiles(read.counting(disk), segmentBytes);
-            }
-            return log;
+        private StoredLog log(ReadProgress read) throws IOException {
+            return kind() == LogKind.SEGMENTED
+                    ? DataFiles.segmentedLog(
+                            read.counting(logs.segments()), DataFiles.SEGMENT_BYTES)
+                    : logs.files(kind());
         }
 
         LogKind kind() throws IOException {
@@ -156,7 +152,7 @@ public final class DataCommand {
 
     private String segments(Disks disks, ArrayNode json) throws IOException {
         var segments = disks.logs.segments();
-        var names = SegmentCheck.files(segments);
+        var names = DataFiles.segments(segments);
         var done = new AtomicInteger();
         return progress()
                 .during(
@@ -165,7 +161,7 @@ public final class DataCommand {
                             var files = new Table("file", "entries", "from", "to", "state");
                             var places = new StringBuilder();
                             for (var name : names) {
-                                var report = SegmentCheck.of(segments, name);
+                                var report = DataFiles.verifySegment(segments, name);
                                 files.row(columns(report));
                                 add(json, "log", report.file(), report.corruption());
                                 report.corruption()
@@ -185,7 +181,7 @@ public final class DataCommand {
                 progress()
                         .during(
                                 () -> read.step("checking snapshots"),
-                                () -> SnapshotCheck.of(disk));
+                                () -> DataFiles.verifySnapshots(disk));
         var text = new StringBuilder();
         for (var report : reports) {
             add(json, "snapshot", report.file(), report.corruption());
@@ -228,7 +224,7 @@ public final class DataCommand {
         corruption.forEach(json.putArray("corruption")::add);
     }
 
-    private static String[] columns(SegmentCheck file) {
+    private static String[] columns(SegmentReport file) {
         return new String[] {
             file.file(),
             "%,d".formatted(file.entries()),
@@ -272,11 +268,12 @@ public final class DataCommand {
                                 ? "a revision file is damaged."
                                 : String.join(", and ", lacking) + ".");
             }
-            var latest = stores.snapshots().latest();
-            return new Verdict(
-                    latest == null ? "no snapshot" : "snapshot up to entry " + latest.last(),
-                    stores.log().recovery().ballot().unproven(),
-                    null);
+            try (var latest = stores.latestSnapshot()) {
+                return new Verdict(
+                        latest == null ? "no snapshot" : "snapshot up to entry " + latest.last(),
+                        stores.log().recovery().ballot().unproven(),
+                        null);
+            }
         } catch (CorruptLogException corrupt) {
             return Verdict.corrupt(corrupt.corruption());
         } catch (CorruptSnapshotException corrupt) {
@@ -284,9 +281,8 @@ public final class DataCommand {
         }
     }
 
-    private static List<String> lackingRevisions(Disks disks, MemberStores stores)
-            throws IOException {
-        try (var latest = stores.snapshots().open()) {
+    private static List<String> lackingRevisions(Disks disks, OpenData stores) throws IOException {
+        try (var latest = stores.latestSnapshot()) {
             return latest == null
                     ? List.of()
                     : RevisionFileReport.lacking(
@@ -294,7 +290,7 @@ public final class DataCommand {
         }
     }
 
-    private MemberStores open(Disks disks) throws IOException {
+    private OpenData open(Disks disks) throws IOException {
         var read = new ReadProgress();
         return progress().during(() -> read.step("reading the log"), () -> disks.stores(read));
     }
@@ -352,7 +348,7 @@ public final class DataCommand {
         var text =
                 switch (entry.kind()) {
                     case BLANK -> "no-op (new leader)";
-                    case MEMBERSHIP -> MembershipFormat.decode(entry.payload()).toString();
+                    case MEMBERSHIP -> DataFiles.membershipOf(entry).toString();
                     case COMMAND -> command(entry);
                 };
         var safe = PrintableText.of(text);

@@ -84,7 +84,6 @@ import io.balsa.raft.StateView;
 import io.balsa.raft.data.DataDirectory;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.machine.Repairable;
 import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.spi.StateFiles.StateUnavailableException;
 
@@ -143,12 +142,7 @@ import java.util.stream.Stream;
 /// next delta only once the node reports it as stored, so a failed snapshot loses no changes. If
 /// [#restore] or [#apply] throws anything else, the state is undefined and the member must stop.
 public final class KvStore
-        implements StateMachine<LazyResult>,
-                Incremental,
-                StateFiles.Owner,
-                Digesting,
-                Repairable,
-                Closeable {
+        implements StateMachine<LazyResult>, Incremental, StateFiles.Owner, Digesting, Closeable {
     /// The highest cluster version that this build supports, which is also the format version of a
     /// directory that has it. Increment it for any change that older builds could not read or apply
     /// identically, and use the change only once [#version] has reached the new number.
@@ -838,11 +832,6 @@ public final class KvStore
     /// The background work on the revision files. Without it, disk space is never freed.
     public Upkeep upkeep() {
         return upkeep;
-    }
-
-    @Override
-    public boolean needsRepair() {
-        return upkeep().isDamaged();
     }
 
     /// Closes the files. Call it after the node and the [#upkeep] have stopped.

@@ -13,8 +13,8 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.RevisionChanges.KeyChange;
 import io.balsa.kv.store.mvcc.KeyChangeLog.CompactedRevisionException;
+import io.balsa.raft.metrics.MemberObserver;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.observer.Observer;
 import io.balsa.raft.spi.Entry;
 import io.balsa.simulator.world.World;
 
@@ -81,8 +81,8 @@ public final class Ledger {
     }
 
     /// Records what one member applies.
-    Observer recorder(SimulatedServer member, KvStore replica) {
-        return new Observer() {
+    MemberObserver recorder(SimulatedServer member, KvStore replica) {
+        return new MemberObserver() {
             @Override
             public void onApplied(Entry command) {
                 if (command.id().index() > lastIndex) {

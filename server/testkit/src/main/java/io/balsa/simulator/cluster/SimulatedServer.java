@@ -9,18 +9,15 @@ import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.RaftState;
+import io.balsa.raft.data.OpenData;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
+import io.balsa.raft.managed.ManagedMemberBuilder;
 import io.balsa.raft.model.GroupId;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.PeerTransport;
-import io.balsa.raft.net.PeerTransport.Link;
-import io.balsa.raft.net.PeerTransport.Receiver;
-import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.Versions;
 import io.balsa.raft.peer.Identity;
-import io.balsa.raft.peer.TransportStatistics;
+import io.balsa.raft.peer.PeerPort;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.fault.FaultTarget;
@@ -72,7 +69,6 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -98,14 +94,6 @@ public final class SimulatedServer implements FaultTarget {
 
     /// How long a service manager waits before it restarts a member that has failed.
     private static final long RESTART_NANOS = MILLISECONDS.toNanos(100);
-
-    /// The simulated network has no frames or connections to count.
-    private static final TransportStatistics NO_TRAFFIC =
-            new TransportStatistics(
-                    new TransportStatistics.Sent(0, 0),
-                    new TransportStatistics.Received(0, 0, 0),
-                    new TransportStatistics.Connections(0, 0, 0),
-                    Collections.emptySortedMap());
 
     private final SimulatedCluster cluster;
     private final World world;
@@ -331,8 +319,8 @@ public final class SimulatedServer implements FaultTarget {
 
         @Override
         public Kernel start(
-                Identity self, SortedMap<MemberId, Address> initialMembers, MemberStores stores)
-                throws StartException {
+                Identity self, SortedMap<MemberId, Address> initialMembers, OpenData stores)
+                throws StartException, IOException {
             config = reader.configOf(self, initialMembers);
             var isRepaired =
                     stores.repairs().stream().anyMatch(each -> each.contains("Quarantined"));
@@ -376,17 +364,16 @@ public final class SimulatedServer implements FaultTarget {
     }
 
     private Storage storage() {
-        return new Storage(
-                new SegmentFiles(disk(), cluster.hardware().segmentBytes()),
-                disk(),
-                storeDisk(),
-                recoveryDisk());
+        return new Storage(logFiles(), disk(), storeDisk(), recoveryDisk());
+    }
+
+    private SegmentFiles logFiles() {
+        return new SegmentFiles(disk(), cluster.hardware().segmentBytes());
     }
 
     /// Opens the log and the snapshots, and quarantines what is corrupt. The disk must have power.
     public MemberStores openStores() throws IOException {
-        var storage = storage();
-        return MemberStores.open(storage.log(), storage.snapshots(), true);
+        return MemberStores.open(logFiles(), disk(), true);
     }
 
     /// Fills its empty disk, as `balsa restore` does.
@@ -420,7 +407,7 @@ public final class SimulatedServer implements FaultTarget {
         identity = new Identity(member.cluster(), id);
         try (var stores = openStores()) {
             var store = new KvStore(storeDisk(), StoreOptions.DEFAULT);
-            backup.writeTo(stores.log(), stores.snapshots(), recoveryDisk(), member, store);
+            backup.writeTo(stores, recoveryDisk(), member, store);
         }
         narrate("is restored from a backup");
     }
@@ -483,25 +470,30 @@ public final class SimulatedServer implements FaultTarget {
         return requireNonNull(life).supervisor.peerUrlsAt(Address.parse(address), listed);
     }
 
-    private Kernel run(SimulatedProcess process, MemberStores stores, KvStore replica)
-            throws StartException {
+    private Kernel run(SimulatedProcess process, OpenData stores, KvStore replica)
+            throws StartException, IOException {
         var meters = metrics.get();
         runningVersion = installedVersion;
-        var raft =
-                new RaftSetup.Environment(
-                        process.control(),
-                        stores.log(),
-                        stores.snapshots(),
-                        transport(process),
-                        random.split(),
-                        cluster.ledger().recorder(this, replica));
+        var port =
+                new SimulatedPeerPort(cluster.peers().transport(id(), process.control()), group());
+        var timeouts = random.split();
+        var recorder = cluster.ledger().recorder(this, replica);
+        Consumer<ManagedMemberBuilder<?>> placement =
+                raft ->
+                        raft.runtime(process.control())
+                                .random(timeouts)
+                                .observer(recorder)
+                                .version(installedVersion);
         var backup = new BackupFeature(_ -> archive(process), cluster.backupObjectBytes());
         var wired =
-                Wiring.start(config, features(backup), replica, environment(process, raft, meters));
+                Wiring.start(
+                        config,
+                        features(backup),
+                        replica,
+                        environment(process, stores, port, placement, meters));
         var member = wired.kernel();
         if (meters != null) {
-            meters.bind(member, () -> NO_TRAFFIC);
-            meters.bindSnapshots(stores.snapshots()::chain);
+            meters.bind(member, port::statistics);
         }
         var _ = member.publication().start(urls().attributes());
         var services = wired.apis().grpc().stream().map(CallErrorInterceptor::around).toList();
@@ -518,22 +510,6 @@ public final class SimulatedServer implements FaultTarget {
     /// network, which keeps different clusters apart.
     public GroupId group() {
         return new GroupId(1 + (requireNonNull(identity).cluster() >>> 2));
-    }
-
-    private PeerTransport transport(SimulatedProcess process) {
-        var transport = cluster.peers().transport(id(), process.control());
-        var ofCluster = group();
-        return new PeerTransport() {
-            @Override
-            public Link join(GroupId group, Receiver receiver) {
-                return transport.join(ofCluster, receiver);
-            }
-
-            @Override
-            public void close() {
-                transport.close();
-            }
-        };
     }
 
     /// Serves a request on its peer port, unless nothing listens there.
@@ -574,15 +550,20 @@ public final class SimulatedServer implements FaultTarget {
     }
 
     private Environment environment(
-            SimulatedProcess process, RaftSetup.Environment raft, @Nullable ServerMetrics meters) {
+            SimulatedProcess process,
+            OpenData data,
+            PeerPort port,
+            Consumer<ManagedMemberBuilder<?>> placement,
+            @Nullable ServerMetrics meters) {
         var token = cluster.adminToken();
         return new Environment(
                 ClusterId.of(config),
-                raft,
+                data,
+                port,
+                placement,
                 process,
                 this::probeDisk,
                 token == null ? null : token::equals,
-                new Versions(installedVersion, Versions.NONE.directory()),
                 urls(),
                 cluster.tuning(),
                 cluster.auditSinkOf(this),

@@ -2,9 +2,11 @@ package io.balsa.raft.log.repair;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.base.Disk;
 import io.balsa.base.GrowingFile;
 import io.balsa.base.disk.MemoryDisk;
 import io.balsa.base.disk.SmallFiles;
+import io.balsa.raft.data.Milestone;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.LogStore;
 
@@ -43,25 +45,16 @@ public final class CommitRecord {
     /// Written only under this object's lock.
     private volatile int unsyncedRecords;
 
-    /// A committed entry, by which two members can compare their histories.
-    ///
-    /// @param leadership see [Entry#leadership]; 0 if it is unknown
-    public record Milestone(EntryId id, long leadership) {
-        public Milestone(EntryId id) {
-            this(id, 0);
-        }
-    }
-
     /// Reads the files. Changes nothing.
-    public CommitRecord(SmallFiles files) throws IOException {
-        this.files = files;
-        read(COMMITTED).forEach(entry -> committed = entry.id);
+    public CommitRecord(Disk disk) throws IOException {
+        files = new SmallFiles(disk, "unfinished");
+        read(COMMITTED).forEach(entry -> committed = entry.id());
         milestones = read(MILESTONES);
     }
 
     /// One that is not stored, for a log whose end is recorded in another way.
     public static CommitRecord inMemory() throws IOException {
-        return new CommitRecord(new SmallFiles(new MemoryDisk()));
+        return new CommitRecord(new MemoryDisk());
     }
 
     private List<Milestone> read(String name) throws IOException {
@@ -81,9 +74,9 @@ public final class CommitRecord {
     private static ByteBuffer encode(Milestone entry) {
         var record =
                 ByteBuffer.allocate(RECORD_BYTES)
-                        .putLong(entry.id.term())
-                        .putLong(entry.id.index())
-                        .putLong(entry.leadership);
+                        .putLong(entry.id().term())
+                        .putLong(entry.id().index())
+                        .putLong(entry.leadership());
         return record.putInt(checksum(record)).flip();
     }
 
@@ -151,7 +144,7 @@ public final class CommitRecord {
 
     /// Whether it has a milestone of this term or a later one.
     public boolean hasMilestone(long term) {
-        return !milestones.isEmpty() && milestones.getLast().id.term() >= term;
+        return !milestones.isEmpty() && milestones.getLast().id().term() >= term;
     }
 
     /// The milestones once a later term has replaced the committed entry. Never blocks.
@@ -159,11 +152,11 @@ public final class CommitRecord {
     /// @param next the first known entries of that term
     public List<Milestone> milestonesWith(List<Milestone> next) {
         var all = new ArrayList<>(milestones);
-        if (next.isEmpty() || next.getFirst().id.term() != committed.term()) {
+        if (next.isEmpty() || next.getFirst().id().term() != committed.term()) {
             all.add(new Milestone(committed));
         }
         all.addAll(next);
-        all.removeIf(entry -> entry.id.index() == 0);
+        all.removeIf(entry -> entry.id().index() == 0);
         return all.subList(Math.max(0, all.size() - MILESTONES_MAX), all.size());
     }
 

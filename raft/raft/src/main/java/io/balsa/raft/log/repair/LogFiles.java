@@ -1,10 +1,10 @@
 package io.balsa.raft.log.repair;
 
+import io.balsa.raft.data.StoredLog;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.spi.CorruptLogException;
-import io.balsa.raft.spi.LogStore;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,17 +12,7 @@ import java.io.IOException;
 import java.util.List;
 
 /// The files of a member's log. There is one class for each kind of log on disk.
-public interface LogFiles {
-    /// Opens the log, or creates it.
-    ///
-    /// @throws CorruptLogException when durable data is corrupt; nothing is changed then
-    LogStore open() throws IOException;
-
-    /// Whether there is a log, intact or corrupt. True if this kind of log cannot tell.
-    default boolean exists() throws IOException {
-        return true;
-    }
-
+public interface LogFiles extends StoredLog {
     /// The last entry of a corrupt log, or [Ballot#UNKNOWN].
     default EntryId lastEntry() throws IOException {
         return Ballot.UNKNOWN;

@@ -54,8 +54,16 @@ public final class LogLender {
         var spans = scanned.spans();
         try (var latest = store.open()) {
             return new Inventory(
-                    spans.subList(Math.max(0, spans.size() - Inventory.SPANS_MAX), spans.size()),
-                    latest == null ? null : new Inventory.Snapshot(latest.id(), latest.metadata()));
+                    spans.stream()
+                            .skip(Math.max(0, spans.size() - Inventory.SPANS_MAX))
+                            .map(span ->
+                                    new Inventory.Span(
+                                            span.term(),
+                                            span.first(),
+                                            span.last(),
+                                            span.previousTerm()))
+                            .toList(),
+                    latest == null ? null : LentSnapshots.describe(latest.id(), latest.metadata()));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.balsa.raft.log.repair;
 
 import io.balsa.raft.data.Inventory;
+import io.balsa.raft.data.Remedy;
 import io.balsa.raft.log.repair.LogRemains.Piece;
 import io.balsa.raft.log.repair.LogRemains.Span;
 import io.balsa.raft.model.EntryId;
@@ -22,10 +23,16 @@ import java.util.Map;
 /// @param base the end of that snapshot
 /// @param pieces the entries after that, in order. The file of a span is the source that has it, or
 ///   [#SELF]
-public record LogPlan(@Nullable Loan loan, EntryId base, List<Piece> pieces) {
+public record LogPlan(@Nullable Loan loan, EntryId base, List<Piece> pieces)
+        implements Remedy.Plan {
     static final String SELF = "";
 
     public record Loan(String source, Inventory.Snapshot snapshot) {}
+
+    @Override
+    public boolean borrowsSnapshot() {
+        return loan != null;
+    }
 
     /// Prefers the member's own data, and then the latest snapshot. Null if something is missing.
     ///
@@ -33,17 +40,23 @@ public record LogPlan(@Nullable Loan loan, EntryId base, List<Piece> pieces) {
     static @Nullable LogPlan of(EntryId last, Inventory own, Map<String, Inventory> others) {
         var offers = new ArrayList<>(spans(own, SELF));
         Loan latest = null;
-        var latestBase = own.base();
+        var latestBase = base(own);
         for (var other : others.entrySet()) {
             var inventory = other.getValue();
             offers.addAll(spans(inventory, other.getKey()));
-            if (inventory.snapshot() != null && inventory.base().index() > latestBase.index()) {
+            if (inventory.snapshot() != null && base(inventory).index() > latestBase.index()) {
                 latest = new Loan(other.getKey(), inventory.snapshot());
-                latestBase = inventory.base();
+                latestBase = base(inventory);
             }
         }
-        var plan = backFrom(last, null, own.base(), offers);
+        var plan = backFrom(last, null, base(own), offers);
         return plan != null || latest == null ? plan : backFrom(last, latest, latestBase, offers);
+    }
+
+    /// The last entry that needs no log.
+    private static EntryId base(Inventory inventory) {
+        var snapshot = inventory.snapshot();
+        return snapshot == null ? EntryId.NONE : snapshot.last();
     }
 
     private static List<Span> spans(Inventory inventory, String source) {

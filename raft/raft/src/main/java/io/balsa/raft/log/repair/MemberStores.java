@@ -5,6 +5,8 @@ import static java.util.Comparator.comparingLong;
 import io.balsa.base.Disk;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.data.CorruptSnapshotException;
+import io.balsa.raft.data.OpenData;
+import io.balsa.raft.data.StoredSnapshot;
 import io.balsa.raft.log.directory.QuarantinedFiles;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.Ballot;
@@ -13,6 +15,7 @@ import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.raft.spi.LogStore;
+import io.balsa.raft.spi.LogWrite;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +30,7 @@ import java.util.stream.Stream;
 ///
 /// @param repairs what was repaired, one sentence each. Usually empty
 public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> repairs)
-        implements AutoCloseable {
+        implements OpenData {
     /// A corrupt snapshot, and then a log that depends on it.
     private static final int REPAIRS_MAX = 2;
 
@@ -89,16 +92,25 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
 
     /// Reads the whole latest snapshot of a member that is not running.
     public static boolean hasIntactSnapshot(Disk snapshots) throws IOException {
+        return intactSnapshot(snapshots).index() > 0;
+    }
+
+    /// The last entry of the latest snapshot; [EntryId#NONE] unless it [is
+    /// intact][#hasIntactSnapshot].
+    public static EntryId intactSnapshot(Disk snapshots) throws IOException {
         try (var store = DiskSnapshots.open(snapshots);
                 var latest = store.open()) {
-            return latest != null
-                    && latest.stream().transferTo(OutputStream.nullOutputStream()) >= 0;
+            if (latest == null) {
+                return EntryId.NONE;
+            }
+            latest.stream().transferTo(OutputStream.nullOutputStream());
+            return latest.last();
         } catch (CorruptSnapshotException e) {
-            return false;
+            return EntryId.NONE;
         }
     }
 
-    /// The membership that the member starts with; [Membership#NONE] if it has none yet.
+    @Override
     public Membership membership() {
         return membership(log.recovery().log().memberships(), snapshots.latest());
     }
@@ -112,7 +124,7 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
                 .orElse(Membership.NONE);
     }
 
-    /// The last entry of the log or, if that is later, of the snapshot.
+    @Override
     public EntryId lastEntry() {
         var ofLog = log.recovery().log().lastEntry();
         var snapshot = snapshots.latest();
@@ -179,11 +191,25 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
         }
     }
 
-    /// Reads the latest snapshot, and checks that the log does not begin after it. The log was read
-    /// when it was opened.
-    ///
-    /// @throws CorruptLogException when the log needs a snapshot that is missing
-    /// @throws CorruptSnapshotException when the snapshot is corrupt
+    @Override
+    public @Nullable StoredSnapshot latestSnapshot() throws IOException {
+        return snapshots.open();
+    }
+
+    @Override
+    public void initialize(Membership first, State state) throws IOException {
+        if (lastEntry().index() > 0) {
+            throw new IllegalStateException("the member already has entry " + lastEntry());
+        }
+        var metadata = new SnapshotMetadata(FIRST_ENTRY, new MembershipEntry(FIRST_ENTRY, first));
+        try (var draft = snapshots.begin(metadata)) {
+            state.writeTo(draft.stream());
+            draft.finish();
+        }
+        log.write(LogWrite.reset(new Ballot(FIRST_ENTRY.term(), null), FIRST_ENTRY));
+    }
+
+    @Override
     public void verify() throws IOException {
         var covered = 0L;
         try (var latest = snapshots.open()) {

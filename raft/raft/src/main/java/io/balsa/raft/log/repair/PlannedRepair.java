@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.base.Disk;
 import io.balsa.raft.data.Inventory;
+import io.balsa.raft.data.LogRepair;
 import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.model.EntryId;
@@ -23,7 +24,7 @@ import java.util.List;
 ///
 /// The snapshot comes first, and then the log. A crash leaves the member damaged, with all that it
 /// had, and it makes a new plan.
-public final class PlannedRepair implements Closeable {
+public final class PlannedRepair implements LogRepair, Closeable {
     private final LogPlan plan;
     private final LogLender own;
     private final Deque<LogRemains.Piece> pieces;
@@ -32,18 +33,6 @@ public final class PlannedRepair implements Closeable {
 
     /// Null unless it is being received.
     private @Nullable IncomingSnapshot snapshot;
-
-    /// What the repair needs next.
-    public sealed interface Request {
-        /// See [LogPlan].
-        String source();
-    }
-
-    /// See [LogLender#entries].
-    public record ForEntries(String source, EntryId first, long lastIndex) implements Request {}
-
-    /// See [LogLender#snapshotBytes].
-    public record ForSnapshot(String source, long position) implements Request {}
 
     private PlannedRepair(LogPlan plan, LogLender own, LogParts.Rewrite log) {
         this.plan = plan;
@@ -74,7 +63,7 @@ public final class PlannedRepair implements Closeable {
         }
         store = DiskSnapshots.open(snapshots);
         try {
-            snapshot = store.receive(offered.id(), offered.metadata());
+            snapshot = store.receive(LentSnapshots.id(offered), LentSnapshots.metadata(offered));
         } catch (IllegalArgumentException | IllegalStateException invalid) {
             throw new IOException("another member shows an invalid snapshot", invalid);
         }
@@ -85,7 +74,7 @@ public final class PlannedRepair implements Closeable {
         return store != null;
     }
 
-    /// Does all that needs no other member. Returns null once the repair is complete.
+    @Override
     public @Nullable Request advance() throws IOException {
         if (snapshot != null && snapshot.received() < snapshot.id().bytes()) {
             return new ForSnapshot(requireNonNull(plan.loan()).source(), snapshot.received());
@@ -106,7 +95,7 @@ public final class PlannedRepair implements Closeable {
         return null;
     }
 
-    /// Takes the response to a [ForSnapshot], and returns this.
+    @Override
     public PlannedRepair acceptSnapshot(ByteBuffer content) throws IOException {
         if (!content.hasRemaining()) {
             throw new IOException("the other member's snapshot has changed");
@@ -120,7 +109,7 @@ public final class PlannedRepair implements Closeable {
         }
     }
 
-    /// Takes the response to a [ForEntries], and returns this.
+    @Override
     public PlannedRepair acceptEntries(List<Entry> entries) throws IOException {
         var piece = pieces.getFirst();
         var wanted = entries.stream().limit(piece.lastIndex() - piece.first().index() + 1).toList();

@@ -2,6 +2,8 @@ package io.balsa.raft.log.repair;
 
 import io.balsa.raft.data.Damage;
 import io.balsa.raft.data.Inventory;
+import io.balsa.raft.data.PeerData;
+import io.balsa.raft.data.Remedy;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 
@@ -31,43 +33,16 @@ public record RecoveryRules(
         boolean hasContacts,
         Damage damage) {
 
-    /// What another member of the group has responded.
-    ///
-    /// @param source the caller's name for it: see [LogPlan]
-    /// @param leader null if it knows none
-    /// @param last the end of its log; [EntryId#NONE] unless it is a running, proven voter
-    /// @param inventory null if it has not shown one
-    public record Peer(
-            String source,
-            @Nullable MemberId leader,
-            EntryId last,
-            long commitIndex,
-            @Nullable Inventory inventory) {}
-
-    public sealed interface Decision {}
-
-    /// Quarantine what is damaged, and start.
-    public record Quarantine() implements Decision {}
-
-    /// Restore the log, and start.
-    public record Restore(LogPlan plan) implements Decision {}
-
-    /// Change nothing, and ask again.
-    public record Wait() implements Decision {}
-
-    /// Change nothing, and stop: no other member has the data.
-    public record Stop() implements Decision {}
-
-    public Decision decide(List<Peer> peers) {
+    public Remedy decide(List<PeerData> peers) {
         if (damage.kind() == Damage.Kind.REPLAYABLE || peers.stream().anyMatch(this::isSource)) {
-            return new Quarantine();
+            return new Remedy.Quarantine();
         }
         var plan = plan(peers);
         if (plan != null) {
-            return new Restore(plan);
+            return new Remedy.Restore(plan);
         }
         var isAlone = voters.isEmpty() ? !hasContacts : voters.equals(Set.of(self));
-        return isAlone ? new Stop() : new Wait();
+        return isAlone ? new Remedy.Stop() : new Remedy.Wait();
     }
 
     /// Whether another member can send all that the damaged one had. In a later term, that may be
@@ -75,23 +50,24 @@ public record RecoveryRules(
     ///
     /// A member that has quarantined its log counts only in an election in which all voters take
     /// part. So without a leader, it does that only if it cannot restore its log.
-    private boolean isSource(Peer other) {
-        var hasLeader = other.leader != null && !other.leader.equals(self);
-        return (hasLeader || (damage.intact() == null && other.last.compareTo(damage.last()) >= 0))
-                && (other.commitIndex >= committed.index()
-                        || (other.last.term() == committed.term()
-                                && other.last.index() >= committed.index()));
+    private boolean isSource(PeerData other) {
+        var hasLeader = other.leader() != null && !other.leader().equals(self);
+        return (hasLeader
+                        || (damage.intact() == null && other.last().compareTo(damage.last()) >= 0))
+                && (other.commitIndex() >= committed.index()
+                        || (other.last().term() == committed.term()
+                                && other.last().index() >= committed.index()));
     }
 
-    private @Nullable LogPlan plan(List<Peer> peers) {
+    private @Nullable LogPlan plan(List<PeerData> peers) {
         var own = damage.intact();
         if (own == null || !damage.isRestorable()) {
             return null;
         }
         var others = new LinkedHashMap<String, Inventory>();
         for (var peer : peers) {
-            if (peer.inventory != null) {
-                others.put(peer.source, peer.inventory);
+            if (peer.inventory() != null) {
+                others.put(peer.source(), peer.inventory());
             }
         }
         return LogPlan.of(damage.last(), own, others);

@@ -8,6 +8,7 @@ import io.balsa.raft.core.Charter;
 import io.balsa.raft.data.CorruptSnapshotException;
 import io.balsa.raft.data.Damage;
 import io.balsa.raft.data.Damage.Kind;
+import io.balsa.raft.data.Remedy;
 import io.balsa.raft.log.CharterFormat;
 import io.balsa.raft.log.directory.QuarantinedFiles;
 import io.balsa.raft.log.snapshot.SnapshotStore;
@@ -146,7 +147,7 @@ public final class StoredMember implements Closeable {
         if (intact == null || lender == null) {
             return Charter.NO_IDENTITY;
         } else if (intact.snapshot() != null) {
-            return intact.snapshot().metadata().charter().identity();
+            return LentSnapshots.metadata(intact.snapshot()).charter().identity();
         }
         var index = Charter.FIRST_LEADERS_INDEX;
         for (var span : intact.spans().reversed()) {
@@ -181,11 +182,14 @@ public final class StoredMember implements Closeable {
     }
 
     /// Begins to restore the log. The next [#inspect] or [#close] ends that, complete or not.
-    public PlannedRepair restore(LogPlan plan) throws IOException {
+    public PlannedRepair restore(Remedy.Plan plan) throws IOException {
         close();
         repair =
                 PlannedRepair.begin(
-                        plan, requireNonNull(log.parts()), snapshots, requireNonNull(lender));
+                        (LogPlan) plan,
+                        requireNonNull(log.parts()),
+                        snapshots,
+                        requireNonNull(lender));
         return repair;
     }
 

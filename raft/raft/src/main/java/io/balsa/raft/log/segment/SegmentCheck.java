@@ -1,6 +1,7 @@
 package io.balsa.raft.log.segment;
 
 import io.balsa.base.Disk;
+import io.balsa.raft.data.SegmentReport;
 import io.balsa.raft.spi.CorruptLogException;
 
 import org.jspecify.annotations.Nullable;
@@ -10,17 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 
-/// The result of verifying one log segment.
-///
-/// @param entries the number of intact entries in it, including those that were truncated later
-/// @param firstIndex the lowest index of these entries; 0 if there are none
-/// @param lastIndex the highest index of these entries; 0 if there are none
-/// @param corruption each corrupt region, with the entries around it. The scan stops at a corrupt
-///   header, at the end of a truncated file, or after a hundred corrupt regions
-public record SegmentCheck(
-        String file, long entries, long firstIndex, long lastIndex, List<String> corruption) {
+/// Verifies the segments of a log one by one, for an operator.
+public final class SegmentCheck {
     /// For each one, the search for the next intact frame may read the whole rest of the file.
     private static final int PLACES_MAX = 100;
+
+    private SegmentCheck() {}
 
     /// The files of a log, in order.
     public static List<String> files(Disk disk) throws IOException {
@@ -29,7 +25,7 @@ public record SegmentCheck(
 
     /// Reads one file in isolation, so that corruption in another does not hide any in this one.
     /// [SegmentedLog#open] checks that the files fit together. Changes nothing.
-    public static SegmentCheck of(Disk disk, String name) throws IOException {
+    public static SegmentReport of(Disk disk, String name) throws IOException {
         var indexes = new LongSummaryStatistics();
         var corruption = new ArrayList<String>();
         try (var file = disk.open(name)) {
@@ -38,8 +34,8 @@ public record SegmentCheck(
             corruption.add(found.corruption());
         }
         return indexes.getCount() == 0
-                ? new SegmentCheck(name, 0, 0, 0, corruption)
-                : new SegmentCheck(
+                ? new SegmentReport(name, 0, 0, 0, corruption)
+                : new SegmentReport(
                         name, indexes.getCount(), indexes.getMin(), indexes.getMax(), corruption);
     }
 

@@ -2,6 +2,8 @@ package io.balsa.raft.log.snapshot;
 
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.data.CorruptSnapshotException;
+import io.balsa.raft.data.StoredSnapshot;
+import io.balsa.raft.model.EntryId;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,7 +13,7 @@ import java.nio.ByteBuffer;
 /// closed, even if a newer snapshot has replaced it.
 ///
 /// Several may be open at once, also for the same snapshot. Each is not thread-safe.
-public interface OpenSnapshot extends AutoCloseable {
+public interface OpenSnapshot extends StoredSnapshot {
     /// The entry and the membership of the snapshot.
     SnapshotMetadata metadata();
 
@@ -26,9 +28,12 @@ public interface OpenSnapshot extends AutoCloseable {
     /// @throws IOException when the read failed; it can be retried
     void read(long position, ByteBuffer target) throws IOException;
 
-    /// The content from front to back. If the whole content does not match its checksum, the stream
-    /// throws a [CorruptSnapshotException] instead of returning the last bytes. Closing the stream
-    /// has no effect.
+    @Override
+    default EntryId last() {
+        return id().last();
+    }
+
+    @Override
     default InputStream stream() {
         return new SnapshotStream(this);
     }

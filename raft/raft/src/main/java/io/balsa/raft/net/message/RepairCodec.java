@@ -8,7 +8,8 @@ import static io.balsa.raft.net.protocol.MalformedFrame.require;
 import com.google.protobuf.ByteString;
 
 import io.balsa.raft.data.Inventory;
-import io.balsa.raft.log.repair.LogRemains.Span;
+import io.balsa.raft.data.Inventory.Span;
+import io.balsa.raft.log.repair.LentSnapshots;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.net.RepairMessage;
@@ -63,7 +64,8 @@ final class RepairCodec {
             }
             var snapshot = inventory.snapshot();
             if (snapshot != null) {
-                intact.setSnapshot(wire(snapshot.id(), snapshot.metadata()));
+                intact.setSnapshot(
+                        wire(LentSnapshots.id(snapshot), LentSnapshots.metadata(snapshot)));
             }
         }
         return encoded;
@@ -116,7 +118,7 @@ final class RepairCodec {
         return new Inventory(
                 spans,
                 inventory.hasSnapshot()
-                        ? new Inventory.Snapshot(
+                        ? LentSnapshots.describe(
                                 MessageDecoder.snapshotId(snapshot.getId()),
                                 MessageDecoder.metadata(snapshot))
                         : null);
@@ -126,7 +128,6 @@ final class RepairCodec {
         var first = entryId(span.getFirst());
         require(first.index() > 0 && span.getLastIndex() >= first.index(), "a span has entries");
         return new Span(
-                "",
                 first.term(),
                 first.index(),
                 span.getLastIndex(),

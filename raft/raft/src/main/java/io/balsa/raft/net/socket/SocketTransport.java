@@ -20,6 +20,7 @@ import io.balsa.raft.net.protocol.TransportProtocol;
 import io.balsa.raft.peer.Identity;
 import io.balsa.raft.peer.PeerAddress;
 import io.balsa.raft.peer.PeerListener;
+import io.balsa.raft.peer.PeerPort;
 import io.balsa.raft.peer.TransportStatistics;
 
 import org.slf4j.Logger;
@@ -36,13 +37,12 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiFunction;
 
 /// The peer transport over sockets, with or without mutual TLS.
 ///
 /// It listens for other members, and connects to each one whose address it knows, retrying until it
 /// is closed. All groups of a process share one transport.
-public final class SocketTransport implements PeerTransport {
+public final class SocketTransport implements PeerTransport, PeerPort {
     private static final Logger log = LoggerFactory.getLogger(SocketTransport.class);
 
     private final Identity identity;
@@ -53,6 +53,7 @@ public final class SocketTransport implements PeerTransport {
     private final InboundConnections inboundConnections;
     private final List<TransportProtocol.Acceptor> acceptors = new ArrayList<>();
     private final int port;
+    private final int commandBytesMax;
     private final AtomicReference<String> advertised = new AtomicReference<>("");
     private final AtomicReference<String> logged = new AtomicReference<>("");
     private final AtomicReference<String> clientAddress = new AtomicReference<>("");
@@ -66,6 +67,7 @@ public final class SocketTransport implements PeerTransport {
             TransportOptions options)
             throws IOException {
         this.identity = identity;
+        this.commandBytesMax = options.limits().commandBytesMax();
         this.eventLoop = sockets.eventLoop();
         var rateLimitedLog = new RateLimitedLog(log, System::nanoTime);
         var handshake =
@@ -174,7 +176,7 @@ public final class SocketTransport implements PeerTransport {
                 cause);
     }
 
-    /// The port of the first listener. If port 0 was requested, the one that was chosen.
+    @Override
     public int port() {
         return port;
     }
@@ -186,30 +188,31 @@ public final class SocketTransport implements PeerTransport {
         routes.learn(book -> book.configure(others));
     }
 
-    /// Sets the peer address that this member advertises, so that a member that does not know it
-    /// yet can respond. The default is the listen address, unless that is a wildcard address.
+    @Override
     public void advertise(PeerAddress address) {
         advertised.set(address.toString());
     }
 
-    /// Sets the client address that this member advertises. Connected members learn it when they
-    /// reconnect.
+    @Override
     public void advertiseToClients(PeerAddress address) {
         clientAddress.set(address.toString());
     }
 
-    /// The client address that another member advertised ([#advertiseToClients]).
+    @Override
     public Optional<PeerAddress> clientAddress(MemberId member) {
         return Optional.ofNullable(routes.clientAddress(member));
     }
 
-    /// Serves the requests of processes that are not members yet ([SocketClient]). They must pass
-    /// the same TLS and shared secret checks as members.
-    ///
-    /// @param handler runs on the event loop, so it must not block. It takes the request, and the
-    ///   caller for logs, such as `CN=four at 10.0.0.4:41822` or `anonymous at 10.0.0.4:41822`
-    public void serve(BiFunction<ByteString, String, CompletableFuture<ByteString>> handler) {
-        inboundConnections.serveWith(handler);
+    @Override
+    public void serve(Handler handler) {
+        inboundConnections.serveWith((request, caller) ->
+                handler.serve(request.asReadOnlyByteBuffer(), caller)
+                        .thenApply(ByteString::copyFrom));
+    }
+
+    @Override
+    public int commandBytesMax() {
+        return commandBytesMax;
     }
 
     /// A runtime for members of this transport. Their event loops run on the transport's thread, so
@@ -219,8 +222,7 @@ public final class SocketTransport implements PeerTransport {
         return new TransportRuntime(eventLoop.loop(), others);
     }
 
-    /// Completes with the cause if the transport's thread terminates unexpectedly. Nothing is sent
-    /// or received after that, and the members of this transport stall.
+    @Override
     public CompletableFuture<Throwable> failure() {
         var failure = new CompletableFuture<Throwable>();
         var unused =
@@ -236,13 +238,12 @@ public final class SocketTransport implements PeerTransport {
         return failure;
     }
 
-    /// Drops all further messages to and from exactly these members. Simulates a network partition
-    /// in tests.
+    @Override
     public void separateFrom(Set<MemberId> members) {
         receivers.separateFrom(members);
     }
 
-    /// Its counters since it was opened.
+    @Override
     public TransportStatistics statistics() {
         return counters.statistics();
     }

@@ -19,7 +19,6 @@ import io.balsa.raft.node.MemberLogger;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.apply.PendingRequest.Command;
 import io.balsa.raft.node.digest.EntriesDigest;
-import io.balsa.raft.node.machine.Repairable;
 import io.balsa.raft.node.machine.StateMachineAdapter;
 import io.balsa.raft.node.machine.StateMachineAdapter.StorageFault;
 import io.balsa.raft.node.options.NodeLimits;
@@ -329,11 +328,6 @@ public final class Applier<R> {
     /// thread.
     public boolean isIntact() {
         return !phase.isStateLost() && state.index() >= rebuildsThrough;
-    }
-
-    /// See [Repairable]. Can be called on any thread.
-    public boolean needsRepair() {
-        return machine.needsRepair();
     }
 
     /// Changes whenever an entry is applied, also during a rebuild. Can be called on any thread.

@@ -298,7 +298,7 @@ final class EventLoop<R> {
                 && lanes.applier().isIntact()
                 && !(isNewMember()
                         && (applied < Math.max(1, raft.membershipEntry().index())
-                                || lanes.applier().needsRepair()));
+                                || setup.environment().driver().disk().hasDamagedFiles()));
     }
 
     private boolean isNewMember() {

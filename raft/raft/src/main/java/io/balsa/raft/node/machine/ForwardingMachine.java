@@ -85,11 +85,6 @@ public interface ForwardingMachine<R> extends StateMachineAdapter<R> {
     }
 
     @Override
-    default boolean needsRepair() {
-        return machine().needsRepair();
-    }
-
-    @Override
     default boolean isStorageFault(Throwable thrown) {
         return machine().isStorageFault(thrown);
     }

@@ -274,11 +274,6 @@ final class GuardedMachine<R> implements StateMachineAdapter<R> {
     }
 
     @Override
-    public boolean needsRepair() {
-        return machine instanceof Repairable repairable && repairable.needsRepair();
-    }
-
-    @Override
     public StateDigest stateDigest() {
         return machine instanceof Digesting digesting
                 ? Callbacks.call("stateDigest", () -> requireNonNull(digesting.stateDigest()))

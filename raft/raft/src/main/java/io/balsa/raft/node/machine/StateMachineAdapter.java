@@ -78,11 +78,6 @@ public interface StateMachineAdapter<R> extends StateMachine<R> {
     /// Whether it is `OnDisk`. Thread-safe.
     boolean recovers();
 
-    /// See [Repairable]. Thread-safe.
-    default boolean needsRepair() {
-        return false;
-    }
-
     /// Whether what a query has thrown means that the state must be rebuilt.
     boolean isStorageFault(Throwable thrown);
 

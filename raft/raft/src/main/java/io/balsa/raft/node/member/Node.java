@@ -40,8 +40,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/// A running member: the implementation of `RaftNode` and of [RaftMember], with what only the
-/// server and the test kit need. All of them start it with [#start].
+/// A running member: the implementation of `RaftNode` and of [RaftMember], with what only a managed
+/// member and the test kit need. All of them start it with [#start].
 public final class Node<R> implements RaftMember<R> {
     private final NodeLifecycle<R> lifecycle;
     private final RequestAdmission<R> requests;

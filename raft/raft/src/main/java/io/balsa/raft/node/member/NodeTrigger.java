@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The [Trigger] of a [Node]. The server also uses it to repair a member.
+/// The [Trigger] of a [Node]. A managed member also uses it for repairs.
 public final class NodeTrigger implements Trigger {
     private final NodeLifecycle<?> lifecycle;
     private final OperatorRequest election;
@@ -45,20 +45,13 @@ public final class NodeTrigger implements Trigger {
         (preVote ? electionWithPreVote : election).submit();
     }
 
-    /// Supports no candidate whose log ends before `committed`, including this member, until the
-    /// next call. A member whose disk was rolled back cannot tell that by itself, and would help to
-    /// elect a leader that lacks committed entries.
-    ///
-    /// @param committed an entry that another member knows to be committed. While you are still
-    ///   asking, pass [io.balsa.raft.model.Ballot#UNKNOWN]: it rules out every candidate until a
-    ///   new leader makes contact, or a leader has resent what this member has lost
+    /// See `ManagedMember.requireEntry`.
     public void requireEntry(EntryId committed) {
         required = committed;
         requirement.submit();
     }
 
-    /// Tells a member that has restarted which of its entries are committed. It then applies those
-    /// before a snapshot replaces them.
+    /// See `ManagedMember.recallCommit`.
     public void recallCommit(EntryId committed) {
         new OperatorRequest(lifecycle.inbox(), () -> new Event.CommitRecalled(committed)).submit();
     }
@@ -80,14 +73,7 @@ public final class NodeTrigger implements Trigger {
                 lifecycle.exportSnapshot(archive), lifecycle.setup().environment().runtime());
     }
 
-    /// Reads a part of another member's state file ([StateFiles#read]), to repair this member's.
-    /// Works between any two members, and needs no leader.
-    ///
-    /// Completes with the bytes, which are fewer at the end of the file. Fails with an
-    /// [java.io.IOException] if that member cannot read them or does not respond. Callbacks must
-    /// not block.
-    ///
-    /// @param bytes at most [StateFiles#BLOCK_BYTES_MAX]
+    /// See `ManagedMember.readFile`.
     public CompletableFuture<ByteBuffer> readFile(
             MemberId from, String file, long position, int bytes) {
         if (bytes > StateFiles.BLOCK_BYTES_MAX) {
@@ -97,9 +83,7 @@ public final class NodeTrigger implements Trigger {
         return lifecycle.readFile(from, new PeerMessage.BlockRequest(file, position, bytes, false));
     }
 
-    /// Makes a follower request its leader's latest snapshot, although it has the log. It restores
-    /// that snapshot if it is beyond its log, or if it is stuck at an earlier entry
-    /// (`StateUnavailableException`).
+    /// See `ManagedMember.fetchSnapshot`.
     public void fetchSnapshot() {
         lifecycle.fetchSnapshot(false);
     }

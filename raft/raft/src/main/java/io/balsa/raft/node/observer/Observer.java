@@ -3,17 +3,17 @@ package io.balsa.raft.node.observer;
 import io.balsa.raft.core.Effect;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.metrics.MemberObserver.SnapshotMerge;
+import io.balsa.raft.metrics.MemberObserver.SnapshotSave;
+import io.balsa.raft.metrics.MemberObserver.TransferStep;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.spi.Entry;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
-import java.util.Locale;
 
-/// Hooks into a member, called on its own lanes. For invariant checks in tests, tracing and
-/// metrics.
+/// Hooks into a member, called on its own lanes. For invariant checks in tests. Applications get
+/// less, through [ObserverList].
 public interface Observer {
     /// Observes nothing.
     Observer NONE = new Observer() {};
@@ -46,63 +46,4 @@ public interface Observer {
 
     /// The state machine is restored from a snapshot.
     default void onRestore(SnapshotMetadata snapshot) {}
-
-    /// An attempt to merge the deltas of the latest snapshot into a new base.
-    ///
-    /// @param retries how many attempts failed before, for the same snapshot
-    /// @param nanos how long it took
-    /// @param baseBytes the size of the new base; 0 if it failed
-    /// @param failure why it failed; null if it succeeded
-    record SnapshotMerge(
-            Trigger trigger, int retries, long nanos, long baseBytes, @Nullable Failure failure) {
-
-        /// The reasons for a merge.
-        public enum Trigger {
-            CHAIN_LENGTH,
-            DELTA_BYTES,
-            CHECKPOINT_INTERVAL;
-
-            /// As in metrics and log lines: `chain_length`.
-            public String label() {
-                return name().toLowerCase(Locale.ROOT);
-            }
-        }
-
-        /// Why a merge failed. The names are those in metrics and log lines.
-        public enum Failure {
-            /// There is no snapshot.
-            MERGE_BASELINE_MISSING,
-
-            /// The snapshot's files do not begin with an intact base.
-            MERGE_BASELINE_PATH_REQUIRED,
-
-            /// A file of the snapshot is missing.
-            MERGE_BASELINE_PATH_MISSING,
-
-            /// A test injected the failure.
-            MERGE_INJECTED_FAILURE,
-
-            /// Anything else, such as a full disk. The log line has the reason.
-            MERGE_UNKNOWN
-        }
-    }
-
-    /// A snapshot that this member has taken.
-    ///
-    /// @param writeNanos how long the state machine took to write its view
-    /// @param syncNanos how long it then took to make the snapshot durable
-    record SnapshotSave(long writeNanos, long syncNanos) {}
-
-    /// The steps of a snapshot transfer. A transfer that is abandoned, as after a leader change,
-    /// has no last step.
-    enum TransferStep {
-        SEND_STARTED,
-        SEND_SUCCEEDED,
-        SEND_FAILED,
-        RECEIVE_STARTED,
-        /// Everything has arrived, and is made durable next.
-        RECEIVE_SYNCING,
-        RECEIVE_SUCCEEDED,
-        RECEIVE_FAILED
-    }
 }

@@ -1,4 +1,4 @@
-/// The hooks for a member's events, through which simulations check it.
+/// The hooks for a member's events: all of them for simulations, and some for applications.
 @NullMarked
 package io.balsa.raft.node.observer;
 

@@ -76,6 +76,45 @@ public record NodeLimits(
                 requestTimeoutNanos);
     }
 
+    public NodeLimits withInboxMessageBytesMax(long bytes) {
+        return new NodeLimits(
+                commandBytesMax,
+                inboxRequestsMax,
+                inboxRequestBytesMax,
+                inboxMessagesMax,
+                bytes,
+                readsMax,
+                entryCacheBytesMax,
+                unappliedBytesMax,
+                requestTimeoutNanos);
+    }
+
+    public NodeLimits withReadsMax(int reads) {
+        return new NodeLimits(
+                commandBytesMax,
+                inboxRequestsMax,
+                inboxRequestBytesMax,
+                inboxMessagesMax,
+                inboxMessageBytesMax,
+                reads,
+                entryCacheBytesMax,
+                unappliedBytesMax,
+                requestTimeoutNanos);
+    }
+
+    public NodeLimits withEntryCacheBytesMax(long bytes) {
+        return new NodeLimits(
+                commandBytesMax,
+                inboxRequestsMax,
+                inboxRequestBytesMax,
+                inboxMessagesMax,
+                inboxMessageBytesMax,
+                readsMax,
+                bytes,
+                unappliedBytesMax,
+                requestTimeoutNanos);
+    }
+
     /// Returns a copy with a different default request timeout.
     public NodeLimits withRequestTimeout(Duration timeout) {
         return new NodeLimits(

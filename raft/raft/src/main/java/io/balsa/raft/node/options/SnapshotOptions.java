@@ -1,8 +1,8 @@
 package io.balsa.raft.node.options;
 
 import io.balsa.base.time.Nanos;
-import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
-import io.balsa.raft.node.observer.Observer.SnapshotMerge.Trigger;
+import io.balsa.raft.data.SnapshotChain;
+import io.balsa.raft.metrics.MemberObserver.SnapshotMerge.Trigger;
 
 import org.jspecify.annotations.Nullable;
 

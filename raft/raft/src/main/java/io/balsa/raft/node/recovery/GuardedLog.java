@@ -1,9 +1,9 @@
 package io.balsa.raft.node.recovery;
 
 import io.balsa.raft.RaftState;
+import io.balsa.raft.data.Milestone;
 import io.balsa.raft.log.RecordedCommit;
 import io.balsa.raft.log.repair.CommitRecord;
-import io.balsa.raft.log.repair.CommitRecord.Milestone;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.Entry;
 import io.balsa.raft.spi.LogStore;

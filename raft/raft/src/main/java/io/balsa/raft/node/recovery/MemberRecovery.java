@@ -6,7 +6,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.base.Disk;
 import io.balsa.base.Lane;
 import io.balsa.base.LaneRuntime;
-import io.balsa.base.disk.SmallFiles;
 import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.RaftMember;
 import io.balsa.raft.core.Timing;
@@ -97,11 +96,7 @@ public final class MemberRecovery<R> implements AutoCloseable {
 
     private MemberRecovery(Setup<R> setup) throws IOException {
         this.setup = setup;
-        stored =
-                new StoredMember(
-                        setup.log,
-                        setup.snapshots,
-                        new CommitRecord(new SmallFiles(setup.recovery)));
+        stored = new StoredMember(setup.log, setup.snapshots, new CommitRecord(setup.recovery));
         var contacts = new TreeSet<>(setup.contacts);
         contacts.remove(setup.self);
         lane = setup.runtime.lane("recovery", this::run);

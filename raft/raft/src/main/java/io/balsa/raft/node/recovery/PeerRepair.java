@@ -6,6 +6,9 @@ import io.balsa.raft.core.Charter;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.data.Damage;
 import io.balsa.raft.data.Inventory;
+import io.balsa.raft.data.LogRepair;
+import io.balsa.raft.data.PeerData;
+import io.balsa.raft.data.Remedy;
 import io.balsa.raft.log.repair.PlannedRepair;
 import io.balsa.raft.log.repair.RecoveryRules;
 import io.balsa.raft.log.repair.StoredMember;
@@ -71,11 +74,10 @@ public final class PeerRepair implements Closeable {
 
     /// @param reports the responses since it last asked
     /// @param askAt when it asks again
-    private record Asking(
-            Damage damage, SortedMap<MemberId, RecoveryRules.Peer> reports, long askAt)
+    private record Asking(Damage damage, SortedMap<MemberId, PeerData> reports, long askAt)
             implements State {}
 
-    private record Restoring(PlannedRepair repair, PlannedRepair.Request request, long timeoutAt)
+    private record Restoring(PlannedRepair repair, LogRepair.Request request, long timeoutAt)
             implements State {}
 
     public PeerRepair(Setup setup, StoredMember stored) {
@@ -179,9 +181,9 @@ public final class PeerRepair implements Closeable {
                 .serve(to, request);
     }
 
-    private RecoveryRules.Peer peer(MemberId member, RepairMessage.Report report) {
+    private PeerData peer(MemberId member, RepairMessage.Report report) {
         var inventory = report.inventory();
-        return new RecoveryRules.Peer(
+        return new PeerData(
                 member.toString(),
                 report.leader(),
                 report.last(),
@@ -227,10 +229,10 @@ public final class PeerRepair implements Closeable {
                         setup.hasContacts,
                         asking.damage);
         switch (rules.decide(List.copyOf(asking.reports.values()))) {
-            case RecoveryRules.Quarantine unused -> quarantine(now);
-            case RecoveryRules.Restore(var plan) -> restore(() -> stored.restore(plan), now);
-            case RecoveryRules.Wait unused -> {}
-            case RecoveryRules.Stop unused ->
+            case Remedy.Quarantine unused -> quarantine(now);
+            case Remedy.Restore(var plan) -> restore(() -> stored.restore(plan), now);
+            case Remedy.Wait unused -> {}
+            case Remedy.Stop unused ->
                     throw new CorruptLogException(
                             asking.damage.what(),
                             " Nothing was changed, because no other member has the data. Keep the"
@@ -243,11 +245,11 @@ public final class PeerRepair implements Closeable {
     private void onResponse(Restoring restoring, RepairMessage response, long now)
             throws IOException {
         var repair = restoring.repair;
-        if (restoring.request instanceof PlannedRepair.ForEntries request
+        if (restoring.request instanceof LogRepair.ForEntries request
                 && response instanceof RepairMessage.Entries(var entries)
                 && entries.getFirst().id().equals(request.first())) {
             restore(() -> repair.acceptEntries(entries), now);
-        } else if (restoring.request instanceof PlannedRepair.ForSnapshot request
+        } else if (restoring.request instanceof LogRepair.ForSnapshot request
                 && response instanceof RepairMessage.SnapshotBytes(var position, var bytes)
                 && position == request.position()) {
             restore(() -> repair.acceptSnapshot(bytes.duplicate()), now);
@@ -281,11 +283,11 @@ public final class PeerRepair implements Closeable {
         }
     }
 
-    private static RepairMessage message(PlannedRepair.Request request) {
+    private static RepairMessage message(LogRepair.Request request) {
         return switch (request) {
-            case PlannedRepair.ForEntries entries ->
+            case LogRepair.ForEntries entries ->
                     new RepairMessage.EntriesRequest(entries.first(), entries.lastIndex());
-            case PlannedRepair.ForSnapshot snapshot ->
+            case LogRepair.ForSnapshot snapshot ->
                     new RepairMessage.SnapshotBytesRequest(snapshot.position());
         };
     }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.core.Charter;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
+import io.balsa.raft.metrics.MemberObserver.TransferStep;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.net.PeerMessage;
 import io.balsa.raft.net.PeerMessage.SnapshotAck;
@@ -12,7 +13,6 @@ import io.balsa.raft.net.PeerMessage.SnapshotOffer;
 import io.balsa.raft.net.PeerTransport;
 import io.balsa.raft.node.Versions;
 import io.balsa.raft.node.observer.Observer;
-import io.balsa.raft.node.observer.Observer.TransferStep;
 import io.balsa.raft.spi.StateFiles;
 import io.balsa.raft.spi.StateFiles.File;
 

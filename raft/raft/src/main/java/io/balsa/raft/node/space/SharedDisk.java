@@ -214,6 +214,13 @@ public final class SharedDisk implements DiskSpace, AutoCloseable {
         users.remove(user);
     }
 
+    /// See [DiskUser#isDamaged].
+    public boolean hasDamagedFiles() {
+        return users.stream()
+                .anyMatch(user ->
+                        Boolean.TRUE.equals(call(user, "DiskUser.isDamaged", DiskUser::isDamaged)));
+    }
+
     // ---- For accounts ----
 
     long room() {

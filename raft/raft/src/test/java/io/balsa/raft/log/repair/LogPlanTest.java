@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.data.Inventory;
-import io.balsa.raft.log.repair.LogRemains.Span;
+import io.balsa.raft.data.Inventory.Span;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MembershipEntry;
@@ -27,7 +27,7 @@ class LogPlanTest {
     private static final Inventory OWN = log(span(1, 1, 7, 0), span(2, 8, 9, 0));
 
     private static Span span(long term, long first, long last, long previousTerm) {
-        return new Span("a file", term, first, last, previousTerm);
+        return new Span(term, first, last, previousTerm);
     }
 
     private static Inventory log(Span... spans) {
@@ -49,7 +49,7 @@ class LogPlanTest {
     void anotherMembersSnapshotStandsInForEntriesThatItHasPurged() {
         var base = new EntryId(2, 7);
         var snapshot =
-                new Inventory.Snapshot(
+                LentSnapshots.describe(
                         new SnapshotId(base, 1, 0),
                         new SnapshotMetadata(base, MembershipEntry.NONE));
 

@@ -1,6 +1,7 @@
 package io.balsa.raft.testkit.checker;
 
 import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.data.SnapshotChain;
 import io.balsa.raft.log.CheckedLogStore.ConcurrentUseCheck;
 import io.balsa.raft.log.ContractViolation;
 import io.balsa.raft.log.snapshot.OpenSnapshot;
@@ -8,7 +9,6 @@ import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotRules;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
-import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
 import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotDraft;
 
 import org.jspecify.annotations.Nullable;

@@ -10,7 +10,7 @@ import io.balsa.raft.core.Rejection;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.data.Inventory;
 import io.balsa.raft.log.MembershipFormat;
-import io.balsa.raft.log.repair.LogRemains;
+import io.balsa.raft.log.repair.LentSnapshots;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.model.DiskState;
 import io.balsa.raft.model.EntryId;
@@ -196,8 +196,8 @@ public final class ExampleMessages {
     private static Inventory inventory() {
         var metadata = offer(snapshot(), null).metadata();
         return new Inventory(
-                List.of(new LogRemains.Span("", 5, 71, 80, 4)),
-                new Inventory.Snapshot(snapshot(), metadata));
+                List.of(new Inventory.Span(5, 71, 80, 4)),
+                LentSnapshots.describe(snapshot(), metadata));
     }
 
     private static SnapshotId snapshot() {

@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.data.SnapshotChain;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotRules.SnapshotGapException;
 import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
-import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
 
 import org.junit.jupiter.api.Test;
 

@@ -3,9 +3,9 @@ package io.balsa.raft.testkit.simulation;
 import io.balsa.raft.core.Effect;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.metrics.MemberObserver.SnapshotMerge;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.node.observer.Observer;
-import io.balsa.raft.node.observer.Observer.SnapshotMerge;
 import io.balsa.raft.testkit.checker.PropertyChecker;
 
 import java.util.List;

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.data.CorruptSnapshotException;
+import io.balsa.raft.data.Remedy;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.repair.CommitRecord;
 import io.balsa.raft.log.repair.MemberStores;
@@ -255,7 +256,7 @@ class MemberStoresTest {
                         requireNonNull(content.damage()));
 
         assertThat(rules.decide(List.of()))
-                .isEqualTo(isAlone ? new RecoveryRules.Stop() : new RecoveryRules.Wait());
+                .isEqualTo(isAlone ? new Remedy.Stop() : new Remedy.Wait());
         assertThat(disk.list()).isEqualTo(before);
     }
 

@@ -1,11 +1,11 @@
 package io.balsa.raft.testkit.contract;
 
 import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.data.SnapshotChain;
 import io.balsa.raft.log.snapshot.OpenSnapshot;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
-import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
 import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotDraft;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 

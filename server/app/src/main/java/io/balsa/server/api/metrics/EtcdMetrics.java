@@ -7,10 +7,10 @@ import io.balsa.kv.store.model.StoreCounters;
 import io.balsa.kv.store.model.StoreCounters.Counter;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.Subscription;
+import io.balsa.raft.managed.ManagedMember;
 import io.balsa.raft.metrics.RaftCounter;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.member.Node;
 import io.balsa.raft.peer.TransportStatistics;
 import io.balsa.raft.peer.TransportStatistics.Peer;
 import io.balsa.server.api.etcd.EtcdMaintenance;
@@ -32,7 +32,7 @@ import java.util.function.ToLongFunction;
 /// things only on the leader. Thread-safe.
 final class EtcdMetrics implements AutoCloseable {
     private final Kernel member;
-    private final Node<?> node;
+    private final ManagedMember<?> node;
     private final ReplicatedStore store;
     private final Subscription subscription;
 

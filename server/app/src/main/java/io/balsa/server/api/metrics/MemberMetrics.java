@@ -4,7 +4,7 @@ import static io.balsa.server.api.metrics.Exposition.doubling;
 
 import io.balsa.base.Histogram;
 import io.balsa.raft.RaftState;
-import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
+import io.balsa.raft.data.SnapshotChain;
 import io.balsa.raft.metrics.RaftCounter;
 import io.balsa.raft.metrics.RaftGauge;
 import io.balsa.server.api.binding.RoleNames;

@@ -3,65 +3,52 @@ package io.balsa.server.api.metrics;
 import static io.balsa.server.api.metrics.Exposition.MILLIS_BUCKETS;
 
 import io.balsa.base.Histogram;
-import io.balsa.raft.core.Effect;
-import io.balsa.raft.core.Event;
-import io.balsa.raft.core.Message;
+import io.balsa.raft.metrics.MemberObserver;
+import io.balsa.raft.metrics.MemberObserver.SnapshotMerge;
+import io.balsa.raft.metrics.MemberObserver.SnapshotSave;
+import io.balsa.raft.metrics.MemberObserver.TransferStep;
+import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.observer.Observer;
-import io.balsa.raft.node.observer.Observer.SnapshotMerge;
-import io.balsa.raft.node.observer.Observer.SnapshotSave;
-import io.balsa.raft.node.observer.Observer.TransferStep;
 import io.balsa.server.api.metrics.Exposition.Distribution;
 import io.balsa.server.api.metrics.Exposition.Labels;
 
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /// Measures elections and follower responses on the member's event loop, and forwards snapshot
 /// events.
-final class ProtocolMetrics implements Observer {
-    private static final long NEVER = Long.MIN_VALUE;
+final class ProtocolMetrics implements MemberObserver {
 
-    private final MemberId self;
     private final SnapshotMetrics snapshots;
     private final Histogram.Recorder elections = new Histogram.Recorder();
     private final Map<MemberId, Peer> peers = new ConcurrentHashMap<>();
-    private long campaignBegan = NEVER;
 
     /// The responses of one follower.
     private record Peer(Histogram.Recorder appended, LongAdder conflicts) {}
 
-    ProtocolMetrics(MemberId self, SnapshotMetrics snapshots) {
-        this.self = self;
+    ProtocolMetrics(SnapshotMetrics snapshots) {
         this.snapshots = snapshots;
     }
 
     @Override
-    public void onEvent(Event event) {
-        if (event instanceof Event.Received(var from, var message)) {
-            switch (message) {
-                case Message.Appended appended ->
-                        peer(from).appended.record(System.nanoTime() - appended.stamp(), 1);
-                case Message.Conflict _ -> peer(from).conflicts.increment();
-                case Message.AppendEntries _, Message.Heartbeat _ -> campaignBegan = NEVER;
-                default -> {} // Nothing to measure.
-            }
-        }
+    public void onElected(long campaignNanos) {
+        elections.record(campaignNanos, 1);
     }
 
     @Override
-    public void onEffects(List<Effect> effects) {
-        for (var effect : effects) {
-            if (effect instanceof Effect.Blank) {
-                onWon();
-            } else if (effect instanceof Effect.Restore(var snapshot)) {
-                snapshots.onRestoring(snapshot.last().index());
-            } else if (campaignBegan == NEVER && isCampaign(effect)) {
-                campaignBegan = System.nanoTime();
-            }
-        }
+    public void onAcknowledged(MemberId follower, long nanos) {
+        peer(follower).appended.record(nanos, 1);
+    }
+
+    @Override
+    public void onConflict(MemberId follower) {
+        peer(follower).conflicts.increment();
+    }
+
+    @Override
+    public void onInstalling(EntryId last) {
+        snapshots.onRestoring(last.index());
     }
 
     @Override
@@ -77,25 +64,6 @@ final class ProtocolMetrics implements Observer {
     @Override
     public void onMerge(SnapshotMerge merge) {
         snapshots.onMerge(merge);
-    }
-
-    /// Whether the member requests pre-votes, or votes for itself, which suffices in a
-    /// single-member cluster.
-    private boolean isCampaign(Effect effect) {
-        return switch (effect) {
-            case Effect.Send(_, var message) -> message instanceof Message.RequestPreVote;
-            case Effect.Persist persist -> {
-                var ballot = persist.ballot();
-                yield ballot != null && self.equals(ballot.votedFor());
-            }
-            default -> false;
-        };
-    }
-
-    private void onWon() {
-        var nanos = campaignBegan == NEVER ? 0 : System.nanoTime() - campaignBegan;
-        elections.record(nanos, 1);
-        campaignBegan = NEVER;
     }
 
     private Peer peer(MemberId member) {

@@ -3,10 +3,10 @@ package io.balsa.server.api.metrics;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.raft.Consistency;
-import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
+import io.balsa.raft.data.SnapshotChain;
 import io.balsa.raft.metrics.EntryStage;
+import io.balsa.raft.metrics.MemberObserver;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.observer.Observer;
 import io.balsa.raft.peer.TransportStatistics;
 import io.balsa.server.api.metrics.Exposition.Labels;
 import io.balsa.server.kernel.member.Kernel;
@@ -48,7 +48,6 @@ public final class ServerMetrics implements AutoCloseable {
     private final RecentMetrics recent = new RecentMetrics();
     private final Map<String, Credentials> certificates = new ConcurrentHashMap<>();
     private final List<Consumer<Exposition>> writers = new CopyOnWriteArrayList<>();
-    private volatile Supplier<SnapshotChain> chain = () -> SnapshotChain.NONE;
     private volatile StoreUsage usage = StoreUsage.EMPTY;
     private volatile @Nullable Running running;
 
@@ -63,7 +62,7 @@ public final class ServerMetrics implements AutoCloseable {
     public ServerMetrics(MemberId id, boolean isExtensive) {
         this.id = id;
         this.isExtensive = isExtensive;
-        protocol = new ProtocolMetrics(id, snapshots);
+        protocol = new ProtocolMetrics(snapshots);
     }
 
     /// The member that is measured.
@@ -72,7 +71,7 @@ public final class ServerMetrics implements AutoCloseable {
     }
 
     /// Measures what the member does.
-    public Observer observer() {
+    public MemberObserver observer() {
         return protocol;
     }
 
@@ -144,14 +143,10 @@ public final class ServerMetrics implements AutoCloseable {
         writers.add(writer);
     }
 
-    /// Starts to measure the latest snapshot.
-    public void bindSnapshots(Supplier<SnapshotChain> latest) {
-        chain = latest;
-    }
-
-    /// The composition of the latest snapshot.
+    /// What the latest snapshot consists of.
     public SnapshotChain snapshot() {
-        return chain.get();
+        var now = running;
+        return now == null ? SnapshotChain.NONE : now.member.node().snapshotChain();
     }
 
     /// The attempts to merge its deltas that have succeeded, or failed, since the start.

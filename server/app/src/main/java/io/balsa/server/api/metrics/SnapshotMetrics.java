@@ -6,12 +6,12 @@ import static io.balsa.server.api.metrics.Exposition.doubling;
 
 import io.balsa.base.Histogram;
 import io.balsa.raft.RaftState;
+import io.balsa.raft.metrics.MemberObserver.SnapshotMerge;
+import io.balsa.raft.metrics.MemberObserver.SnapshotMerge.Failure;
+import io.balsa.raft.metrics.MemberObserver.SnapshotMerge.Trigger;
+import io.balsa.raft.metrics.MemberObserver.SnapshotSave;
+import io.balsa.raft.metrics.MemberObserver.TransferStep;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.observer.Observer.SnapshotMerge;
-import io.balsa.raft.node.observer.Observer.SnapshotMerge.Failure;
-import io.balsa.raft.node.observer.Observer.SnapshotMerge.Trigger;
-import io.balsa.raft.node.observer.Observer.SnapshotSave;
-import io.balsa.raft.node.observer.Observer.TransferStep;
 import io.balsa.server.api.metrics.Exposition.Distribution;
 import io.balsa.server.api.metrics.Exposition.Labels;
 

@@ -1,6 +1,6 @@
 package io.balsa.server.features.autopilot;
 
-import static io.balsa.raft.core.ProtocolOptions.PRIORITY_MAX;
+import static io.balsa.raft.managed.ManagedMemberBuilder.PRIORITY_MAX;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
@@ -9,10 +9,10 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.raft.RaftState;
+import io.balsa.raft.managed.ManagedMember;
 import io.balsa.raft.model.FollowerProgress.Phase;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.member.Node;
 import io.balsa.server.kernel.health.HealthMonitor;
 import io.balsa.server.kernel.join.Replacer;
 import io.balsa.server.kernel.join.Replacer.Obstacle;
@@ -59,7 +59,7 @@ public final class Autopilot implements Replacer {
     private static final Logger LOG = LoggerFactory.getLogger(Autopilot.class);
 
     private final AutopilotSettings settings;
-    private final Node<?> node;
+    private final ManagedMember<?> node;
     private final ReplicatedStore store;
     private final ClusterAdmin admin;
     private final HealthMonitor health;
@@ -77,7 +77,7 @@ public final class Autopilot implements Replacer {
     /// @param electionNanos its minimum election timeout
     public Autopilot(
             AutopilotSettings settings,
-            Node<?> node,
+            ManagedMember<?> node,
             ReplicatedStore store,
             ClusterAdmin admin,
             HealthMonitor health,

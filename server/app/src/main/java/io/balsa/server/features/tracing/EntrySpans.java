@@ -2,9 +2,8 @@ package io.balsa.server.features.tracing;
 
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.codec.CommandFormat.TraceContext;
-import io.balsa.raft.core.Effect;
+import io.balsa.raft.metrics.MemberObserver;
 import io.balsa.raft.model.EntryId;
-import io.balsa.raft.node.observer.Observer;
 import io.balsa.raft.spi.Entry;
 import io.opentelemetry.api.trace.Tracer;
 
@@ -18,7 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /// Creates the spans of entries on one member, from its disk to its state machine.
-final class EntrySpans implements Observer {
+final class EntrySpans implements MemberObserver {
     /// If more entries are between disk and state machine, further ones are not traced.
     private static final int FOLLOWED_MAX = 10_000;
 
@@ -51,12 +50,8 @@ final class EntrySpans implements Observer {
     }
 
     @Override
-    public void onEffects(List<Effect> effects) {
-        for (var effect : effects) {
-            if (effect instanceof Effect.Commit(var index)) {
-                remember(commits, index, now());
-            }
-        }
+    public void onCommitted(long index) {
+        remember(commits, index, now());
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.balsa.server.features.tracing;
 
 import io.balsa.kv.store.codec.CommandFormat.TraceContext;
+import io.balsa.raft.metrics.MemberObserver;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.observer.Observer;
 import io.balsa.server.features.tracing.RequestSpans.GrpcSpans;
 import io.balsa.server.features.tracing.RequestSpans.HttpSpans;
 import io.balsa.server.kernel.store.ReplicatedStore.WriteTracer;
@@ -124,7 +124,7 @@ public final class Tracing implements AutoCloseable {
     }
 
     /// Traces entries on this member.
-    public Observer entries() {
+    public MemberObserver entries() {
         return new EntrySpans(tracer);
     }
 

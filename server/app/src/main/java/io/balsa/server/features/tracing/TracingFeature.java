@@ -6,7 +6,7 @@ import static io.balsa.server.setting.SettingType.WORD;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.balsa.raft.node.observer.Observer;
+import io.balsa.raft.metrics.MemberObserver;
 import io.balsa.server.features.Feature;
 import io.balsa.server.features.FeatureContext;
 import io.balsa.server.features.RunningFeature;
@@ -87,7 +87,7 @@ public final class TracingFeature implements Feature {
             }
 
             @Override
-            public List<Observer> observers() {
+            public List<MemberObserver> observers() {
                 return List.of(tracing.entries());
             }
         };

@@ -37,7 +37,7 @@ import static io.balsa.server.main.config.Settings.TOKEN_TTL;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
-import io.balsa.raft.net.SecretProofs;
+import io.balsa.raft.peer.SharedSecret;
 import io.balsa.server.kernel.auth.JwtKeys;
 import io.balsa.server.kernel.auth.JwtKeys.Method;
 import io.balsa.server.kernel.auth.Passwords;
@@ -308,10 +308,10 @@ final class SecurityReader {
 
     // ---- Secrets ----
 
-    private @Nullable SecretProofs secret() {
+    private @Nullable SharedSecret secret() {
         var path = values.find(SECRET_FILE);
         try {
-            return path == null ? null : SecretProofs.read(path);
+            return path == null ? null : SharedSecret.read(path);
         } catch (IOException unusable) {
             reject(SECRET_FILE, unusable.getMessage());
             return null;

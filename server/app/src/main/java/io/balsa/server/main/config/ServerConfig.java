@@ -7,17 +7,9 @@ import io.balsa.kv.store.model.KvLimits;
 import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.kv.store.model.Quota;
-import io.balsa.raft.core.Limits;
-import io.balsa.raft.core.ProtocolOptions;
-import io.balsa.raft.core.Timing;
+import io.balsa.raft.managed.PeerPorts;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.SecretProofs;
-import io.balsa.raft.net.TransportOptions.TransportTiming;
-import io.balsa.raft.node.options.NodeLimits;
-import io.balsa.raft.node.options.SnapshotOptions;
-import io.balsa.raft.node.options.SnapshotOptions.MergePolicy;
-import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
-import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
+import io.balsa.raft.peer.SharedSecret;
 import io.balsa.server.features.BackupLocation;
 import io.balsa.server.kernel.auth.RootPassword;
 import io.balsa.server.kernel.auth.UserTokens.TokenSettings;
@@ -26,7 +18,6 @@ import io.balsa.server.kernel.membership.Automation;
 import io.balsa.server.kernel.restore.RestoreTarget;
 import io.balsa.server.kernel.runtime.memory.HeapPart;
 import io.balsa.server.kernel.space.CompactionPolicy.Retention;
-import io.balsa.server.kernel.store.LargestEntry;
 import io.balsa.server.kernel.watch.WatchHub.WatchLimits;
 import io.balsa.server.main.FeatureList;
 import io.balsa.server.main.process.ReloadingAdminToken.TokenFile;
@@ -52,11 +43,6 @@ import java.util.stream.Stream;
 public record ServerConfig(
         Values values, Node node, Cluster cluster, List<Listener> listeners, Security security)
         implements SettingValues {
-    /// The cached entries, and those in flight to each of two followers, take half of
-    /// [HeapPart#REPLICATION]. The other half is for commands that other members forward. A
-    /// follower needs neither, and buffers its log and its revisions there while its disk is slow.
-    private static final int REPLICATION_QUEUES = 6;
-
     /// Bounds how long a shutdown can take.
     private static final Duration TRANSFER_MAX = Duration.ofSeconds(20);
 
@@ -155,79 +141,12 @@ public record ServerConfig(
 
     // ---- The options of the member's parts ----
 
-    public Timing timing() {
-        return new Timing(
-                nanos(Settings.HEARTBEAT),
-                nanos(Settings.ELECTION_TIMEOUT),
-                nanos(Settings.ELECTION_TIMEOUT_MAX));
+    public long electionNanos() {
+        return nanos(Settings.ELECTION_TIMEOUT);
     }
 
-    /// The leader's flow control.
-    public Limits replicationLimits() {
-        var defaults = Limits.DEFAULT;
-        return new Limits(
-                get(Settings.MESSAGE_ENTRIES_MAX),
-                defaults.messageBytesMax(),
-                get(Settings.IN_FLIGHT_MESSAGES_MAX),
-                queueBytes(defaults.inFlightBytesMax()),
-                defaults.uncommittedEntriesMax(),
-                commandBytes(defaults.uncommittedBytesMax()));
-    }
-
-    public ProtocolOptions protocolOptions() {
-        return ProtocolOptions.DEFAULT
-                .withPriority(get(Settings.PRIORITY))
-                .withLeaseReads(
-                        get(Settings.LEASE_READS)
-                                ? get(Settings.CLOCK_DRIFT_MAX)
-                                : ProtocolOptions.NO_LEASE)
-                .withRetention(
-                        get(Settings.LOG_RETENTION_ENTRIES), get(Settings.LOG_RETENTION_BYTES))
-                .withPromotionDelayNanos(automation().promotionDelayNanos());
-    }
-
-    public NodeLimits nodeLimits() {
-        var defaults = NodeLimits.DEFAULT;
-        return new NodeLimits(
-                LargestEntry.bytes(Runtime.getRuntime().maxMemory()),
-                defaults.inboxRequestsMax(),
-                defaults.inboxRequestBytesMax(), // Their clients are charged for them.
-                defaults.inboxMessagesMax(),
-                commandBytes(defaults.inboxMessageBytesMax()),
-                get(Settings.READS_MAX),
-                queueBytes(defaults.entryCacheBytesMax()),
-                defaults.unappliedBytesMax(), // They are read from the log.
-                defaults.requestTimeoutNanos());
-    }
-
-    /// The size of a queue of log entries: the library's default, or less in a small heap. An empty
-    /// queue takes an entry of any size.
-    private static long queueBytes(long defaultBytes) {
-        return Math.min(heapBytes(HeapPart.REPLICATION) / REPLICATION_QUEUES, defaultBytes);
-    }
-
-    /// The size of a queue that rejects commands when it is full, those of all clients alike. The
-    /// commands are charged to their clients, on the members that they called, and this is more
-    /// than the ledgers of three such members admit.
-    private static long commandBytes(long defaultBytes) {
-        return Math.min(heapBytes(HeapPart.CLIENTS), defaultBytes);
-    }
-
-    private static long heapBytes(HeapPart part) {
+    static long heapBytes(HeapPart part) {
         return part.bytes(Runtime.getRuntime().maxMemory());
-    }
-
-    public SnapshotOptions snapshots() {
-        var period = nanos(Settings.SNAPSHOT_INTERVAL);
-        return new SnapshotOptions(
-                new SnapshotPolicy(
-                        get(Settings.SNAPSHOT_ENTRIES), get(Settings.SNAPSHOT_BYTES), period),
-                new MergePolicy(
-                        get(Settings.DELTAS_MAX), get(Settings.DELTA_MEBIBYTES_MAX) << 20, period),
-                SnapshotTransferLimits.DEFAULT
-                        .withChunkBytes(get(Settings.CHUNK_BYTES))
-                        .withChunkTimeout(get(Settings.CHUNK_TIMEOUT))
-                        .withBytesPerSecondMax(get(Settings.TRANSFER_RATE)));
     }
 
     public StoreOptions storeOptions() {
@@ -299,7 +218,7 @@ public record ServerConfig(
                         authenticatesPeers(),
                         get(Settings.SELF_JOIN),
                         cluster.isJoining,
-                        TransportTiming.DEFAULT.backoffMaxNanos()),
+                        PeerPorts.RECONNECT_DELAY_MAX.toNanos()),
                 get(Settings.TRANSFER_ON_SHUTDOWN) ? transferNanos : 0);
     }
 
@@ -478,7 +397,7 @@ public record ServerConfig(
     public record Security(
             @Nullable ClientTls clients,
             @Nullable TlsFiles peers,
-            @Nullable SecretProofs secret,
+            @Nullable SharedSecret secret,
             @Nullable TokenFile adminToken,
             RootPassword.@Nullable Secret rootPassword,
             int bcryptCost,

@@ -18,17 +18,13 @@ import static io.balsa.server.setting.SettingType.millis;
 import static io.balsa.server.setting.SettingType.number;
 import static io.balsa.server.setting.SettingType.oneOf;
 
+import io.balsa.base.DiskFile;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.KvLimits;
 import io.balsa.kv.store.model.KvLimits.WorkLimits;
 import io.balsa.kv.store.model.MemberAttributes;
-import io.balsa.raft.core.Limits;
-import io.balsa.raft.core.ProtocolOptions;
-import io.balsa.raft.log.segment.SegmentedLog;
-import io.balsa.raft.node.options.NodeLimits;
-import io.balsa.raft.node.options.SnapshotOptions.MergePolicy;
-import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
-import io.balsa.raft.node.options.SnapshotOptions.SnapshotTransferLimits;
+import io.balsa.raft.managed.DataFiles;
+import io.balsa.raft.managed.ManagedMemberBuilder;
 import io.balsa.server.features.BackupLocation;
 import io.balsa.server.kernel.auth.JwtKeys;
 import io.balsa.server.kernel.auth.Passwords;
@@ -97,8 +93,8 @@ public final class Settings {
                                     Stream.of(JwtKeys.Method.values()).map(SettingType::word))
                             .toList());
     private static final SettingType<Integer> SEGMENT_SIZE =
-            integer(1 << 20, SegmentedLog.SEGMENT_BYTES_MAX)
-                    .that(bytes -> bytes % SegmentedLog.PAGE_BYTES == 0, "a multiple of 4096");
+            integer(1 << 20, DataFiles.SEGMENT_BYTES_MAX)
+                    .that(bytes -> bytes % DiskFile.PAGE_BYTES == 0, "a multiple of 4096");
 
     /// The suites that have forward secrecy, and that both Go and the JDK implement.
     private static final SettingType<String> CIPHER_SUITE =
@@ -209,7 +205,7 @@ public final class Settings {
                             "raft.max_payload_entries",
                             integer(1, 1_000_000),
                             "The most entries in one message to a follower.")
-                    .or(Limits.DEFAULT.messageEntriesMax());
+                    .or(4_096);
     public static final Setting<PeerProtocol> TRANSPORT =
             row(
                             "raft.transport",
@@ -221,10 +217,10 @@ public final class Settings {
     public static final Setting<Integer> PRIORITY =
             row(
                             "raft.priority",
-                            integer(0, ProtocolOptions.PRIORITY_MAX),
+                            integer(0, ManagedMemberBuilder.PRIORITY_MAX),
                             "From 0 to 100. The healthy voter with the highest [becomes"
                                     + " the leader](autopilot.md#prefer-a-leader).")
-                    .or(ProtocolOptions.PRIORITY_MAX);
+                    .or(ManagedMemberBuilder.PRIORITY_MAX);
     public static final Setting<Boolean> LEASE_READS =
             row(
                             "raft.lease_reads",
@@ -328,33 +324,33 @@ public final class Settings {
                             "snapshot.entries_max",
                             SIZE_OR_NEVER,
                             "Take one after this many entries. 0 means never.")
-                    .or(SnapshotPolicy.DEFAULT.entriesMax())
+                    .or(100_000)
                     .etcd("snapshot-count");
     public static final Setting<Long> SNAPSHOT_BYTES =
             row(
                             "snapshot.bytes_max",
                             SIZE_OR_NEVER,
                             "Take one after the log has grown by this much. 0 means never.")
-                    .or(SnapshotPolicy.DEFAULT.bytesMax());
+                    .or(256 << 20);
     public static final Setting<Integer> DELTAS_MAX =
             row(
                             "snapshot.max_delta_chain",
                             integer(1, 1_000),
                             "Merge the [deltas](snapshot-errors.md) of a snapshot"
                                     + " when there are this many.")
-                    .or(MergePolicy.DEFAULT.deltasMax());
+                    .or(5);
     public static final Setting<Long> DELTA_MEBIBYTES_MAX =
             row(
                             "snapshot.max_delta_bytes_mb",
                             number(1, 1 << 20),
                             "Merge them when they have this many MiB.")
-                    .or(MergePolicy.DEFAULT.deltaBytesMax() >> 20);
+                    .or(300);
     public static final Setting<Long> TRANSFER_RATE =
             row(
                             "snapshot.transfer_bytes_per_second_max",
                             number(1, SIZE.max()),
                             "The rate at which snapshots are sent, to all members together.")
-                    .or(SnapshotTransferLimits.DEFAULT.bytesPerSecondMax());
+                    .or(64 << 20);
     public static final Setting<Duration> HISTORY_TIME =
             row(
                             "history.retention_secs",
@@ -703,9 +699,7 @@ public final class Settings {
             internal("strict_reconfig_check", FLAG).or(true).etcd("strict-reconfig-check");
 
     public static final Setting<Long> LOG_RETENTION_ENTRIES =
-            internal("log_retention_entries", SIZE)
-                    .or(ProtocolOptions.Retention.DEFAULT.entriesMax())
-                    .etcd("snapshot-catchup-entries");
+            internal("log_retention_entries", SIZE).or(10_000).etcd("snapshot-catchup-entries");
     public static final Setting<Integer> LOG_DAYS =
             internal("rotated_log_days", integer(0, 100_000)).or(0);
     public static final Setting<Boolean> EXTENSIVE_METRICS =
@@ -748,16 +742,13 @@ public final class Settings {
     public static final Setting<Boolean> TRANSFER_ON_SHUTDOWN =
             internal("transfer_on_shutdown", FLAG).or(true);
     public static final Setting<Long> LOG_RETENTION_BYTES =
-            internal("log_retention_bytes", SIZE).or(ProtocolOptions.Retention.DEFAULT.bytesMax());
+            internal("log_retention_bytes", SIZE).or(64 << 20);
     public static final Setting<Integer> SEGMENT_BYTES =
-            internal("log_segment_bytes", SEGMENT_SIZE).or(SegmentedLog.SEGMENT_BYTES);
+            internal("log_segment_bytes", SEGMENT_SIZE).or(DataFiles.SEGMENT_BYTES);
     public static final Setting<Integer> IN_FLIGHT_MESSAGES_MAX =
-            internal("in_flight_messages_max", COUNT).or(Limits.DEFAULT.inFlightMessagesMax());
+            internal("in_flight_messages_max", COUNT).or(128);
     public static final Setting<Integer> CHUNK_BYTES =
-            internal(
-                            "transfer_chunk_bytes",
-                            integer(1, SnapshotTransferLimits.DEFAULT.windowBytes()))
-                    .or(SnapshotTransferLimits.DEFAULT.chunkBytes());
+            internal("transfer_chunk_bytes", integer(1, 2 << 20)).or(256 << 10);
     public static final Setting<Duration> CHUNK_TIMEOUT =
             internal("transfer_chunk_timeout_ms", MILLIS).or(1_000);
     public static final Setting<Long> CACHE_BYTES = internal("cache_bytes", SIZE);
@@ -765,8 +756,7 @@ public final class Settings {
             internal("file_bytes", integer(1, 1 << 30)).or(StoreOptions.DEFAULT.fileBytes());
     public static final Setting<Duration> SCRUB_INTERVAL =
             internal("scrub_interval_secs", SECONDS_OR_NEVER).or(86_400);
-    public static final Setting<Integer> READS_MAX =
-            internal("reads_max", COUNT).or(NodeLimits.DEFAULT.readsMax());
+    public static final Setting<Integer> READS_MAX = internal("reads_max", COUNT).or(65_536);
     public static final Setting<Integer> WATCHES_MAX =
             internal("watches_per_connection_max", COUNT).or(200_000).reloadable();
     public static final Setting<Integer> HTTP_HEAD_BYTES_MAX =

@@ -4,8 +4,9 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.base.thread.OpenResources;
-import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.Versions;
+import io.balsa.raft.data.OpenData;
+import io.balsa.raft.managed.ManagedMemberBuilder;
+import io.balsa.raft.peer.PeerPort;
 import io.balsa.server.api.metrics.ServerMetrics;
 import io.balsa.server.kernel.health.DiskProbe;
 import io.balsa.server.kernel.pipeline.AuditSink;
@@ -14,24 +15,27 @@ import io.balsa.server.kernel.runtime.ServiceRuntime;
 import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// What the wiring builds a member on. The simulator supplies its own.
 ///
 /// @param cluster the cluster id
-/// @param raft the threads, stores and transport of the Raft node
+/// @param data the log and the snapshots, which the member closes
+/// @param placement tells the Raft member its directory, and the highest cluster version that it
+///   supports
 /// @param adminToken whether a token is the admin token; null if there is none
-/// @param versions the highest cluster version that the member supports, and its data directory
 /// @param metrics null to measure nothing
 /// @param libraries completes once the classes of the APIs may be initialized
 /// @param resources are closed after the member's threads have stopped
 public record Environment(
         long cluster,
-        RaftSetup.Environment raft,
+        OpenData data,
+        PeerPort peerPort,
+        Consumer<ManagedMemberBuilder<?>> placement,
         ServiceRuntime runtime,
         DiskProbe.Target probeFile,
         @Nullable Predicate<String> adminToken,
-        Versions versions,
         ClientUrls urls,
         Tuning tuning,
         AuditSink audit,

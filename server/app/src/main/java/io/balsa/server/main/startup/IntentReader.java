@@ -95,7 +95,7 @@ public final class IntentReader {
                 config.get(Settings.FORCE_NEW),
                 config.get(Settings.REPAIR_DATA),
                 config.automation(),
-                config.timing().electionMinNanos());
+                config.electionNanos());
     }
 
     /// The URLs that the list of initial members has for the one at `address`; empty if none.

@@ -6,9 +6,8 @@ import io.balsa.base.Disk;
 import io.balsa.base.disk.FileDisk;
 import io.balsa.base.disk.FileStatus;
 import io.balsa.raft.data.DataDirectory;
-import io.balsa.raft.log.repair.LogFiles;
-import io.balsa.raft.log.repair.SegmentFiles;
-import io.balsa.raft.log.segment.SegmentedLog;
+import io.balsa.raft.data.StoredLog;
+import io.balsa.raft.managed.DataFiles;
 import io.balsa.raft.rocksdb.RocksLibrary;
 import io.balsa.raft.rocksdb.RocksLogFiles;
 import io.balsa.raft.spi.CorruptLogException;
@@ -77,27 +76,27 @@ public final class LogDirectories {
     }
 
     private boolean hasSegments() throws IOException {
-        return FileStatus.exists(path(LogKind.SEGMENTED, "")) && SegmentedLog.exists(segments());
+        return FileStatus.exists(path(LogKind.SEGMENTED, "")) && files(LogKind.SEGMENTED).exists();
     }
 
     /// The files of a log, not yet opened.
     ///
     /// @throws IOException if the library for this kind is missing
-    public LogFiles files(LogKind kind) throws IOException {
+    public StoredLog files(LogKind kind) throws IOException {
         return switch (kind) {
-            case SEGMENTED -> new SegmentFiles(segments(), segmentBytes);
+            case SEGMENTED -> DataFiles.segmentedLog(segments(), segmentBytes);
             case ROCKSDB -> rocks(claim(kind));
         };
     }
 
-    private static LogFiles rocks(Path directory) throws IOException {
+    private static StoredLog rocks(Path directory) throws IOException {
         RocksLibrary.load();
         return new RocksLogFiles(directory);
     }
 
     /// The files of the member's log, after a migration to the `wanted` kind. A corrupt log stays
     /// what it is until it has been repaired.
-    LogFiles migratedTo(LogKind wanted) throws IOException {
+    StoredLog migratedTo(LogKind wanted) throws IOException {
         var present = present(wanted);
         keepOnly(present);
         if (present != wanted) {
@@ -119,7 +118,8 @@ public final class LogDirectories {
         FileDisk.deleteDirectory(unfinished);
         var files =
                 switch (kind) {
-                    case SEGMENTED -> new SegmentFiles(FileDisk.open(unfinished), segmentBytes);
+                    case SEGMENTED ->
+                            DataFiles.segmentedLog(FileDisk.open(unfinished), segmentBytes);
                     case ROCKSDB -> rocks(unfinished);
                 };
         try (var copy = files.open()) {

@@ -1,15 +1,9 @@
 package io.balsa.server.main.startup;
 
-import static java.util.Objects.requireNonNull;
-
 import io.balsa.base.thread.OpenResources;
-import io.balsa.base.thread.ThreadRuntime;
 import io.balsa.kv.store.KvStore;
-import io.balsa.raft.log.repair.MemberStores;
-import io.balsa.raft.net.socket.SocketTransport;
-import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.Versions;
-import io.balsa.raft.node.observer.Observer;
+import io.balsa.raft.data.DataDirectory;
+import io.balsa.raft.data.OpenData;
 import io.balsa.raft.peer.Identity;
 import io.balsa.server.api.metrics.ServerMetrics;
 import io.balsa.server.features.Feature;
@@ -31,12 +25,11 @@ import io.grpc.BindableService;
 import org.jspecify.annotations.Nullable;
 
 import java.io.Closeable;
-import java.io.UncheckedIOException;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -59,10 +52,10 @@ record MemberPorts(
     /// @param libraries their loading, which [ClientPortOpener#loadLibraries] has begun
     ServingMember open(
             Identity identity,
-            MemberStores stores,
+            OpenData stores,
             KvStore replica,
             PeerPortOpener peerPort,
-            Versions.Directory directory,
+            DataDirectory directory,
             Closeable claim,
             CompletableFuture<?> libraries)
             throws StartException {
@@ -86,11 +79,12 @@ record MemberPorts(
         var environment =
                 new Environment(
                         identity.cluster(),
-                        raftEnvironment(stores, transport),
+                        stores,
+                        transport,
+                        raft -> raft.directory(directory).version(KvStore.VERSION),
                         parts.add(new ProcessRuntime()),
                         parts.add(new ProbeFile(config.node().dataDirectory())),
                         adminToken(),
-                        new Versions(KvStore.VERSION, directory),
                         urls,
                         Tuning.DEFAULT,
                         AuditSink.logger(),
@@ -104,7 +98,6 @@ record MemberPorts(
         var _ = kernel.failure().thenAccept(failure::complete);
         var _ = transport.failure().thenAccept(failure::complete);
         metrics.bind(kernel, transport::statistics);
-        metrics.bindSnapshots(stores.snapshots()::chain);
         kernel.health().watchCertificates(metrics::expiringCertificates);
 
         var clientPorts = parts.add(new OpenResources());
@@ -143,22 +136,11 @@ record MemberPorts(
                 changed -> reloads.forEach(part -> part.accept(changed)));
     }
 
-    private RaftSetup.Environment raftEnvironment(MemberStores stores, SocketTransport transport) {
-        return new RaftSetup.Environment(
-                transport.runtime(new ThreadRuntime("member-" + config.node().id())),
-                stores.log(),
-                stores.snapshots(),
-                transport,
-                new SplittableRandom(),
-                Observer.NONE);
-    }
-
     private WiredMember wire(KvStore replica, Environment environment) throws StartException {
         try {
             return Wiring.start(config, features, replica, environment);
-        } catch (UncheckedIOException problem) {
-            throw StartExceptions.data(
-                    config.node().dataDirectory(), requireNonNull(problem.getCause()));
+        } catch (IOException problem) {
+            throw StartExceptions.data(config.node().dataDirectory(), problem);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.balsa.server.main.startup;
 
-import io.balsa.raft.net.TransportOptions.TransportLimits;
 import io.balsa.server.kernel.store.LargestEntry;
 import io.balsa.server.main.config.ServerConfig;
 import io.balsa.server.main.config.Settings;
@@ -26,16 +25,5 @@ final class MessageSizeLimits {
     /// The maximum size of a log entry, which another member may have admitted.
     static int entryBytesMax() {
         return LargestEntry.bytes(Runtime.getRuntime().maxMemory());
-    }
-
-    /// The limits of the peer transport. A frame must fit the largest entry.
-    static TransportLimits peerLimits() {
-        var defaults = TransportLimits.DEFAULT;
-        return new TransportLimits(
-                defaults.frameBytesTarget(),
-                Math.max(defaults.frameBytesMax(), 2 * entryBytesMax()),
-                defaults.queuedMessagesMax(),
-                defaults.queuedBytesMax(),
-                FileDescriptors.ofProcess().peers(defaults.connectionsMax()));
     }
 }

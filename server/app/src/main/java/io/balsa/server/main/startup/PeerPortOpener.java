@@ -3,29 +3,18 @@ package io.balsa.server.main.startup;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 
 import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.grpc.GrpcProtocol;
 import io.balsa.raft.http.HttpProtocol;
+import io.balsa.raft.managed.PeerPorts;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.TransportOptions;
-import io.balsa.raft.net.TransportOptions.TransportTiming;
-import io.balsa.raft.net.protocol.CloseReason;
-import io.balsa.raft.net.protocol.Disconnect;
-import io.balsa.raft.net.protocol.InboundStreams;
-import io.balsa.raft.net.protocol.OutboundFrame;
-import io.balsa.raft.net.protocol.SocketSettings;
-import io.balsa.raft.net.protocol.TrafficKind;
-import io.balsa.raft.net.protocol.TransportProtocol;
-import io.balsa.raft.net.socket.SocketClient;
-import io.balsa.raft.net.socket.SocketTransport;
-import io.balsa.raft.net.tcp.TcpProtocol;
 import io.balsa.raft.peer.Identity;
 import io.balsa.raft.peer.PeerAddress;
 import io.balsa.raft.peer.PeerListener;
+import io.balsa.raft.peer.PeerPort;
 import io.balsa.server.api.metrics.ServerMetrics;
 import io.balsa.server.kernel.lifecycle.PeerNetwork;
 import io.balsa.server.kernel.lifecycle.Supervisor;
@@ -40,7 +29,7 @@ import io.balsa.wire.v1.JoinResponse;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,24 +42,42 @@ final class PeerPortOpener {
     private final ServerConfig config;
     private final OpenResources resources;
     private final @Nullable Credentials credentials;
-    private final Function<PeerAddress, List<PeerListener>> listenersAt;
+    private final PeerPorts peerPorts;
 
-    /// @param listenersAt see [TransportOptions#listenersAt]
+    /// @param listenersAt see [PeerPorts#listenersAt]
     PeerPortOpener(
             ServerConfig config,
             OpenResources resources,
             Function<PeerAddress, List<PeerListener>> listenersAt)
             throws StartException {
-        this.listenersAt = listenersAt;
         this.config = config;
         this.resources = resources;
         var files = config.security().peers();
-        this.credentials =
+        credentials =
                 files == null ? null : CertificateLoader.open(resources, "the peer port", files);
+        // A frame must fit the largest entry.
+        peerPorts =
+                resources
+                        .add(new PeerPorts(listeners()))
+                        .commandBytesMax(MessageSizeLimits.entryBytesMax())
+                        .connectionsMax(
+                                FileDescriptors.ofProcess().peers(PeerPorts.CONNECTIONS_MAX))
+                        .listenersAt(listenersAt);
+        if (credentials != null) {
+            peerPorts.tls(credentials);
+        }
+        var secret = config.security().secret();
+        if (secret != null) {
+            peerPorts.secret(secret);
+        }
+        switch (config.get(Settings.TRANSPORT)) {
+            case GRPC -> peerPorts.protocol(new GrpcProtocol());
+            case HTTP -> peerPorts.protocol(new HttpProtocol());
+            case TCP -> {} // The default.
+        }
     }
 
-    SocketTransport open(
-            ServerMetrics metrics, Identity identity, List<Peer> peers, OpenPorts ports)
+    PeerPort open(ServerMetrics metrics, Identity identity, List<Peer> peers, OpenPorts ports)
             throws StartException {
         var others = new HashMap<MemberId, PeerAddress>();
         peers.stream()
@@ -82,8 +89,9 @@ final class PeerPortOpener {
         try {
             var transport =
                     resources.add(
-                            SocketTransport.open(
-                                    protocol(ports), identity, listeners(), others, options()));
+                            ports == OpenPorts.NONE
+                                    ? peerPorts.openWithoutSockets(identity)
+                                    : peerPorts.open(identity, others));
             advertise(transport, ports);
             return transport;
         } catch (IOException failure) {
@@ -92,10 +100,9 @@ final class PeerPortOpener {
     }
 
     /// Opens the peer port of a process that is not a member yet, only to serve requests.
-    SocketTransport openWithoutIdentity() throws StartException {
-        var protocol = protocol(OpenPorts.ALL);
+    PeerPort openWithoutIdentity() throws StartException {
         try {
-            return SocketTransport.open(protocol, Identity.NONE, listeners(), Map.of(), options());
+            return peerPorts.open(Identity.NONE, Map.of());
         } catch (IOException failure) {
             throw cannotListen(failure);
         }
@@ -108,10 +115,9 @@ final class PeerPortOpener {
 
     /// Opens a client of the other members' peer ports.
     PeerNetwork openClient() {
-        var own = listeners().getFirst();
-        var client = resources.add(new SocketClient(protocol(OpenPorts.ALL), own, options()));
+        var client = resources.add(peerPorts.openClient());
         return (name, request) ->
-                client.callEach(name.peerAddress(), request.toByteString())
+                client.callEach(name.peerAddress(), ByteBuffer.wrap(request.toByteArray()))
                         .thenApply(calls -> {
                             var responses = new TreeMap<String, CompletableFuture<JoinResponse>>();
                             calls.forEach((address, call) ->
@@ -124,14 +130,14 @@ final class PeerPortOpener {
     }
 
     /// Passes the requests that arrive on a peer port to the supervisor.
-    static void serve(SocketTransport transport, Supervisor supervisor) {
+    static void serve(PeerPort transport, Supervisor supervisor) {
         transport.serve((bytes, caller) ->
                 parse(JoinRequest.parser(), bytes)
                         .thenCompose(request -> supervisor.serve(request, caller))
-                        .thenApply(JoinResponse::toByteString));
+                        .thenApply(response -> ByteBuffer.wrap(response.toByteArray())));
     }
 
-    private static <M> CompletableFuture<M> parse(Parser<M> parser, ByteString bytes) {
+    private static <M> CompletableFuture<M> parse(Parser<M> parser, ByteBuffer bytes) {
         try {
             return completedFuture(parser.parseFrom(bytes));
         } catch (InvalidProtocolBufferException malformed) {
@@ -146,16 +152,7 @@ final class PeerPortOpener {
                 .toList();
     }
 
-    private TransportOptions options() {
-        return new TransportOptions(
-                MessageSizeLimits.peerLimits(),
-                TransportTiming.DEFAULT,
-                credentials,
-                config.security().secret(),
-                listenersAt);
-    }
-
-    private void advertise(SocketTransport transport, OpenPorts ports) {
+    private void advertise(PeerPort transport, OpenPorts ports) {
         var advertised = config.node().advertised();
         if (advertised.port() != 0) {
             transport.advertise(advertised.peerAddress());
@@ -163,72 +160,6 @@ final class PeerPortOpener {
         var clients = config.clientListen();
         if (ports == OpenPorts.ALL && clients.port() != 0) {
             transport.advertiseToClients(config.clientAddress(clients.port()).peerAddress());
-        }
-    }
-
-    private TransportProtocol protocol(OpenPorts ports) {
-        if (ports == OpenPorts.NONE) {
-            return new StandaloneProtocol();
-        }
-        return switch (config.get(Settings.TRANSPORT)) {
-            case GRPC -> new GrpcProtocol();
-            case HTTP -> new HttpProtocol();
-            case TCP -> new TcpProtocol();
-        };
-    }
-
-    /// The transport of a standalone member: it opens no sockets and reaches no peers.
-    static final class StandaloneProtocol implements TransportProtocol {
-        @Override
-        public String name() {
-            return "alone";
-        }
-
-        @Override
-        public boolean sendsHelloWithEachFrame() {
-            return false;
-        }
-
-        @Override
-        public Acceptor listen(
-                InetSocketAddress address, SocketSettings sockets, InboundStreams inboundStreams) {
-            return new Acceptor() {
-                @Override
-                public int port() {
-                    return 0;
-                }
-
-                @Override
-                public void close() {
-                    // Nothing is open.
-                }
-            };
-        }
-
-        @Override
-        public OutboundStream dial(
-                InetSocketAddress address, TrafficKind traffic, SocketSettings sockets) {
-            return new OutboundStream() {
-                @Override
-                public void open(StreamListener listener) {
-                    listener.onClosed(Disconnect.rejection("this member opens no connections"));
-                }
-
-                @Override
-                public boolean isReady() {
-                    return false;
-                }
-
-                @Override
-                public void write(OutboundFrame frame) {
-                    // Dropped, as on a broken connection.
-                }
-
-                @Override
-                public void close(CloseReason closeReason, String why) {
-                    // Nothing is open.
-                }
-            };
         }
     }
 }

@@ -96,7 +96,7 @@ final class Preflight {
     }
 
     private void checkLatency(DiskSyncLatency probe) {
-        var election = config.timing().electionMinNanos();
+        var election = config.electionNanos();
         var warning = probe.warning(election);
         if (warning != null) {
             var message =

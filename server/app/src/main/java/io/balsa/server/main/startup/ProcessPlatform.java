@@ -7,12 +7,12 @@ import io.balsa.base.disk.FileDisk;
 import io.balsa.base.thread.OpenResources;
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.data.DataDirectory;
-import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.data.OpenData;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.net.socket.SocketTransport;
 import io.balsa.raft.peer.Identity;
 import io.balsa.raft.peer.PeerAddress;
 import io.balsa.raft.peer.PeerListener;
+import io.balsa.raft.peer.PeerPort;
 import io.balsa.server.api.BuildInfo;
 import io.balsa.server.features.Backups;
 import io.balsa.server.features.Feature;
@@ -75,7 +75,7 @@ public final class ProcessPlatform implements Platform {
     private @Nullable KvStore store;
     private @Nullable PeerPortOpener peerPort;
     private @Nullable PeerNetwork network;
-    private @Nullable SocketTransport listener;
+    private @Nullable PeerPort listener;
     private @Nullable ServingMember running;
 
     /// @param failure is completed as soon as the member cannot start, or can no longer serve
@@ -275,7 +275,7 @@ public final class ProcessPlatform implements Platform {
 
     @Override
     public Kernel start(
-            Identity identity, SortedMap<MemberId, Address> initialMembers, MemberStores stores)
+            Identity identity, SortedMap<MemberId, Address> initialMembers, OpenData stores)
             throws StartException {
         parts.add(stores);
         stopListening();
@@ -288,7 +288,7 @@ public final class ProcessPlatform implements Platform {
                                 stores,
                                 requireNonNull(store),
                                 peerPort(),
-                                directory::admitCharters,
+                                directory,
                                 claim,
                                 loading);
         running = member;

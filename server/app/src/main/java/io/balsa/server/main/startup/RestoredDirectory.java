@@ -5,8 +5,7 @@ import static io.balsa.kv.store.command.Command.BumpRevision.REVISION_MAX;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.KvStore.StoreContent;
 import io.balsa.raft.data.DataDirectory;
-import io.balsa.raft.log.segment.SegmentedLog;
-import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.managed.DataFiles;
 import io.balsa.server.kernel.restore.RestoredStore;
 import io.balsa.server.kernel.restore.RestoredStore.InitialMember;
 import io.balsa.server.kernel.restore.RestoredStore.Options;
@@ -82,16 +81,15 @@ public final class RestoredDirectory {
 
     private Summary writeTo(DataDirectory directory, InitialMember member, ServerConfig config)
             throws IOException {
-        try (var log =
-                        SegmentedLog.open(
-                                directory.disk(Subdirectories.SEGMENTED_LOG),
-                                config.get(Settings.SEGMENT_BYTES));
-                var snapshots = DiskSnapshots.open(directory.disk(Subdirectories.SNAPSHOTS));
+        var log =
+                DataFiles.segmentedLog(
+                        directory.disk(Subdirectories.SEGMENTED_LOG),
+                        config.get(Settings.SEGMENT_BYTES));
+        try (var data = DataFiles.open(log, directory.disk(Subdirectories.SNAPSHOTS));
                 var store =
                         new KvStore(
                                 directory.disk(Subdirectories.REVISIONS), config.storeOptions())) {
-            return restored.writeTo(
-                    log, snapshots, directory.disk(Subdirectories.RECOVERY), member, store);
+            return restored.writeTo(data, directory.disk(Subdirectories.RECOVERY), member, store);
         }
     }
 }

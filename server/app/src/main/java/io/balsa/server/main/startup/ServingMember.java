@@ -1,7 +1,7 @@
 package io.balsa.server.main.startup;
 
 import io.balsa.base.thread.OpenResources;
-import io.balsa.raft.net.socket.SocketTransport;
+import io.balsa.raft.peer.PeerPort;
 import io.balsa.server.kernel.member.Kernel;
 import io.balsa.server.kernel.membership.Address;
 import io.balsa.server.main.config.ServerConfig;
@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 /// @param reload applies a changed configuration to the member and its ports
 public record ServingMember(
         Kernel kernel,
-        SocketTransport transport,
+        PeerPort transport,
         OpenResources clientPorts,
         List<ServerServiceDefinition> services,
         Address clientAddress,

@@ -1,8 +1,8 @@
 package io.balsa.server.main.startup;
 
 import io.balsa.raft.RaftState;
+import io.balsa.raft.managed.ManagedMember;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.node.member.Node;
 import io.balsa.server.main.config.ListenUrl;
 import io.balsa.server.main.config.Listener;
 import io.balsa.server.main.config.Listener.Purpose;
@@ -55,7 +55,7 @@ public final class StartupWarnings {
 
     private StartupWarnings() {}
 
-    public static void logAll(ServerConfig config, Node<?> node) {
+    public static void logAll(ServerConfig config, ManagedMember<?> node) {
         ofSecurity(config).forEach(LOG::warn);
         warnOfSmallHeap(config.member().quota().indexBytes());
         var idle =
@@ -81,7 +81,7 @@ public final class StartupWarnings {
         }
         var _ =
                 node.await()
-                        .onLoop("its cluster", StartupWarnings::knowsItsCluster, TIMEOUT)
+                        .until("its cluster", StartupWarnings::knowsItsCluster, TIMEOUT)
                         .thenAccept(state -> compare(config, state));
     }
 

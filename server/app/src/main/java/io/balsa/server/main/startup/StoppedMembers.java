@@ -3,7 +3,7 @@ package io.balsa.server.main.startup;
 import io.balsa.base.disk.FileDisk;
 import io.balsa.base.thread.OpenResources;
 import io.balsa.raft.data.DataDirectory;
-import io.balsa.raft.log.segment.SegmentedLog;
+import io.balsa.raft.managed.DataFiles;
 import io.balsa.raft.spi.CorruptLogException;
 import io.balsa.server.kernel.restore.Salvage;
 import io.balsa.server.kernel.snapshot.SnapshotFile.Progress;
@@ -57,7 +57,7 @@ public final class StoppedMembers {
                                 hasData(root)
                                         ? DataDirectory.openUnchecked(root)
                                         : DataDirectory.openExisting(root));
-                var logs = new LogDirectories(directory, SegmentedLog.SEGMENT_BYTES);
+                var logs = new LogDirectories(directory, DataFiles.SEGMENT_BYTES);
                 sources.add(
                         new Salvage.Source(
                                 cluster,

@@ -6,14 +6,9 @@ import io.balsa.base.thread.OpenResources;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.RequestValidation;
 import io.balsa.kv.store.model.KvLimits;
-import io.balsa.kv.store.model.LazyResult;
 import io.balsa.raft.Consistency;
-import io.balsa.raft.model.GroupId;
+import io.balsa.raft.managed.ManagedMember;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.Versions;
-import io.balsa.raft.node.member.Node;
-import io.balsa.raft.node.space.SharedDisk;
 import io.balsa.raft.spi.DiskSpace;
 import io.balsa.server.api.BuildInfo;
 import io.balsa.server.api.binding.OwnAddresses;
@@ -35,7 +30,6 @@ import io.balsa.server.kernel.health.PeerReports;
 import io.balsa.server.kernel.health.Probes;
 import io.balsa.server.kernel.health.ReadinessProbe;
 import io.balsa.server.kernel.health.ReadinessProbe.CheckResults;
-import io.balsa.server.kernel.health.ReportTransport;
 import io.balsa.server.kernel.health.SteppingAside;
 import io.balsa.server.kernel.join.JoinAudit;
 import io.balsa.server.kernel.join.JoinRequests;
@@ -71,6 +65,7 @@ import io.balsa.server.kernel.time.TimeMarker;
 import io.balsa.server.kernel.watch.WatchHub;
 import io.balsa.server.main.FeatureList;
 import io.balsa.server.main.config.MemberSettings;
+import io.balsa.server.main.config.RaftSettings;
 import io.balsa.server.main.config.ServerConfig;
 import io.balsa.server.main.config.Settings;
 
@@ -95,7 +90,6 @@ public final class Wiring {
     private final ServiceRuntime runtime;
     private final Scheduler scheduler;
     private final long electionNanos;
-    private final Observers observers = new Observers();
     private final List<Consumer<ServerConfig>> reloads = new ArrayList<>();
 
     /// The settings at startup, or those of the last reload.
@@ -136,7 +130,7 @@ public final class Wiring {
         this.environment = environment;
         this.runtime = environment.runtime();
         this.scheduler = runtime.scheduler();
-        this.electionNanos = config.timing().electionMinNanos();
+        this.electionNanos = config.electionNanos();
         this.latest = settings;
         this.validation = new RequestValidation(settings.requests());
     }
@@ -144,10 +138,10 @@ public final class Wiring {
     /// Starts a member, which restores its store from its snapshot and its log.
     ///
     /// @param replica an empty store
-    /// @throws java.io.UncheckedIOException if the log or the snapshot cannot be used
+    /// @throws IOException if the log or the snapshot cannot be used
     public static WiredMember start(
             ServerConfig config, List<Feature> features, KvStore replica, Environment environment)
-            throws StartException {
+            throws StartException, IOException {
         try (var unlessStarted = new OpenResources()) {
             var member = new Wiring(config, features, environment).wire(replica, unlessStarted);
             unlessStarted.releaseAll();
@@ -155,7 +149,8 @@ public final class Wiring {
         }
     }
 
-    private WiredMember wire(KvStore replica, OpenResources unlessStarted) throws StartException {
+    private WiredMember wire(KvStore replica, OpenResources unlessStarted)
+            throws StartException, IOException {
         var tuning = environment.tuning();
         var access = settings.access();
         var metrics = environment.metrics();
@@ -167,27 +162,29 @@ public final class Wiring {
                         LeaseRequests.outageMillisMin(electionNanos));
         var compactions = new CompactionLog();
         replica.listenToCompactions(compactions);
-        if (metrics != null) {
-            observers.add(metrics.observer());
-        }
-        observers.add(environment.raft().observer());
-        var raft =
-                raftSetup(config, replica, observed(environment.raft()))
-                        .withVersions(environment.versions());
-        var transport = new ReportTransport(raft.environment().transport());
-        var disk = new SharedDisk(replica.upkeep().disk(), replica.upkeep().fileBytes());
         var revisionSpace = new RevisionSpace(replica.upkeep());
-        disk.register(revisionSpace);
-        var setup = raft.withTransport(transport).withDisk(disk);
-        var node =
-                unlessStarted.add(Node.startWithoutReceiving(setup)); // Until Kernel.listenToPeers.
+        var raft =
+                RaftSettings.applied(config, ManagedMember.of(replica))
+                        .stateFiles(
+                                replica.upkeep().disk(),
+                                replica.upkeep().fileBytes(),
+                                revisionSpace);
+        if (config.cluster().bootstrap()) {
+            raft.initialMembers(Membership.ofVoters(ClusterId.initialMembers(config)));
+        }
+        if (metrics != null) {
+            raft.observer(metrics.observer());
+        }
+        environment.placement().accept(raft);
+        var node = unlessStarted.add(raft.start(environment.data(), environment.peerPort()));
+        var disk = node.diskSpace();
         node.switches().elect(false); // Until Kernel.allowElections.
         node.switches().promote(false); // Until QuotaReplication has seen that the store fits.
 
         // Keys.
         var timeoutNanos = tuning.baseTimeoutNanos() + 2 * electionNanos;
         var deadlines = new RequestDeadlines(scheduler, timeoutNanos);
-        var store = new ReplicatedStore(node, replica, deadlines, storeOptions(raft, disk));
+        var store = new ReplicatedStore(node, replica, deadlines, storeOptions(disk));
         var publication = new MemberPublication(store, scheduler);
         var version = new ClusterVersion(store, node.membership());
         RequestListener counts = metrics == null ? (_, _) -> {} : metrics.storeListener();
@@ -204,7 +201,7 @@ public final class Wiring {
         var admins = new AdminPolicy(environment.adminToken() != null, access.adminCertificates());
         var authenticator =
                 new Authenticator(tokens, environment.adminToken(), access.commonNameIsUser());
-        var ballot = raft.environment().store().recovery().ballot();
+        var ballot = environment.data().log().recovery().ballot();
         var control =
                 new AccessControl(
                         FeatureList.endpoints(features),
@@ -242,7 +239,7 @@ public final class Wiring {
         var time = new TimeMarker(store, replica, clock, scheduler);
 
         // Space.
-        var inFlightBytesMax = raft.limits().inFlightBytesMax();
+        var inFlightBytesMax = RaftSettings.queueBytes();
         var upkeep =
                 new UpkeepTask(
                         replica.upkeep(),
@@ -263,7 +260,8 @@ public final class Wiring {
                         () -> latest.history(),
                         tuning.compactionPeriodNanos(),
                         scheduler);
-        EarlySnapshots.start(store, node.trigger(), raft.snapshots().policy(), scheduler);
+        EarlySnapshots.start(
+                store, node.trigger(), config.get(Settings.SNAPSHOT_ENTRIES), scheduler);
         quota.start();
         reloads.add(changed -> reloadSpace(changed.member(), store, disk));
 
@@ -284,8 +282,10 @@ public final class Wiring {
                         upkeep,
                         aside,
                         node::diskWrites,
-                        transport,
-                        raft,
+                        node.messages(),
+                        new HealthMonitor.Leadership(
+                                config.get(Settings.PRIORITY),
+                                config.get(Settings.ELECTION_TIMEOUT_MAX).toNanos()),
                         runtime);
 
         // How other members come, and how this one goes.
@@ -323,7 +323,6 @@ public final class Wiring {
                         environment.cluster(),
                         runtime,
                         node,
-                        transport,
                         replica,
                         store,
                         pipeline,
@@ -385,7 +384,7 @@ public final class Wiring {
             throw new StartException(String.valueOf(failure.getMessage()), failure);
         }
         for (var feature : all) {
-            feature.observers().forEach(observers::add);
+            feature.observers().forEach(kernel.node()::observe);
             reloads.add(feature::reload);
             if (metrics != null) {
                 metrics.add(feature::writeMetrics);
@@ -396,41 +395,10 @@ public final class Wiring {
 
     // ---- The arguments of some lines ----
 
-    /// The setup of the member's Raft node.
-    public static RaftSetup<LazyResult> raftSetup(
-            ServerConfig config, KvStore replica, RaftSetup.Environment environment) {
-        var setup =
-                new RaftSetup<>(
-                        config.node().id(),
-                        GroupId.FIRST,
-                        config.timing(),
-                        config.replicationLimits(),
-                        config.nodeLimits(),
-                        config.protocolOptions(),
-                        config.snapshots(),
-                        config.cluster().bootstrap()
-                                ? Membership.ofVoters(ClusterId.initialMembers(config))
-                                : null,
-                        Versions.NONE,
-                        environment,
-                        replica);
-        return config.get(Settings.CHECK_CONTRACTS) ? setup.checked() : setup;
-    }
-
-    private RaftSetup.Environment observed(RaftSetup.Environment raft) {
-        return new RaftSetup.Environment(
-                raft.runtime(),
-                raft.store(),
-                raft.snapshots(),
-                raft.transport(),
-                raft.random(),
-                observers);
-    }
-
-    private ReplicatedStore.Options storeOptions(RaftSetup<LazyResult> raft, DiskSpace disk) {
+    private ReplicatedStore.Options storeOptions(DiskSpace disk) {
         return new ReplicatedStore.Options(
                 settings.requests().work(),
-                raft.options().hasLease() ? Consistency.LEASE : Consistency.LINEARIZABLE,
+                config.get(Settings.LEASE_READS) ? Consistency.LEASE : Consistency.LINEARIZABLE,
                 QuotaSizing.fit(settings.quota(), disk.capacityBytes()));
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.balsa.raft.core.Timing;
+import io.balsa.raft.managed.ConfiguredRaft;
 import io.balsa.raft.model.MemberId;
 import io.balsa.server.kernel.membership.Address;
 
@@ -62,7 +63,8 @@ class ConfigReaderTest {
                                 new Address("10.0.0.2", 2380),
                                 Path.of("/var/lib/balsa")));
         assertThat(config.clientListen()).hasToString("0.0.0.0:2379");
-        assertThat(config.timing()).isEqualTo(new Timing(50_000_000, 500_000_000, 1_000_000_000));
+        assertThat(ConfiguredRaft.of(config).timing())
+                .isEqualTo(new Timing(50_000_000, 500_000_000, 1_000_000_000));
         assertThat(config.cluster().name()).isEqualTo("blue");
         assertThat(config.cluster().bootstrap()).isTrue();
         assertThat(config.cluster().peers())

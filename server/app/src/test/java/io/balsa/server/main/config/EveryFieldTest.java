@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.ProtocolOptions;
 import io.balsa.raft.core.Timing;
+import io.balsa.raft.managed.ConfiguredRaft;
 import io.balsa.raft.node.options.NodeLimits;
 import io.balsa.raft.node.options.SnapshotOptions;
 import io.balsa.raft.node.options.SnapshotOptions.MergePolicy;
@@ -44,10 +45,11 @@ log_retention_entries = 0
 log_retention_bytes = 9
 """);
 
-        assertThat(config.timing())
+        assertThat(ConfiguredRaft.of(config).timing())
                 .isEqualTo(new Timing(500_000_000, 3_000_000_000L, 3_500_000_000L));
-        assertThat(config.replicationLimits().messageEntriesMax()).isEqualTo(300);
-        assertThat(config.protocolOptions())
+        assertThat(ConfiguredRaft.of(config).replicationLimits().messageEntriesMax())
+                .isEqualTo(300);
+        assertThat(ConfiguredRaft.of(config).protocolOptions())
                 .isEqualTo(
                         new ProtocolOptions(7, 0.05, new ProtocolOptions.Retention(0, 9), 1_000));
     }
@@ -66,7 +68,7 @@ log_retention_bytes = 9
                         transfer_bytes_per_second_max = 30
                         """);
 
-        assertThat(config.snapshots())
+        assertThat(ConfiguredRaft.of(config).snapshots())
                 .isEqualTo(
                         new SnapshotOptions(
                                 new SnapshotPolicy(Long.MAX_VALUE, 5, 60_000_000_000L),
@@ -110,19 +112,21 @@ log_retention_bytes = 9
     void behavesByDefaultAsTheLibraryDoesAndTakesASnapshotEveryHour() throws Exception {
         var config = parse("");
 
-        assertThat(config.replicationLimits())
+        assertThat(ConfiguredRaft.of(config).replicationLimits())
                 .usingRecursiveComparison()
                 .ignoringFields("inFlightBytesMax", "uncommittedBytesMax")
                 .isEqualTo(Limits.DEFAULT);
-        assertThat(config.nodeLimits())
+        assertThat(ConfiguredRaft.of(config).nodeLimits())
                 .usingRecursiveComparison()
                 .ignoringFields("commandBytesMax", "inboxMessageBytesMax", "entryCacheBytesMax")
                 .isEqualTo(NodeLimits.DEFAULT);
-        assertThat(config.protocolOptions()).isEqualTo(ProtocolOptions.DEFAULT);
+        assertThat(ConfiguredRaft.of(config).protocolOptions()).isEqualTo(ProtocolOptions.DEFAULT);
         assertThat(config.portLimits()).isEqualTo(ClientPortLimits.defaults());
         assertThat(config.member().transferNanos()).isEqualTo(2_000_000_000L);
-        assertThat(config.snapshots().transfer()).isEqualTo(SnapshotTransferLimits.DEFAULT);
-        assertThat(config.snapshots().policy())
+        assertThat(ConfiguredRaft.of(config).snapshots().transfer())
+                .isEqualTo(SnapshotTransferLimits.DEFAULT);
+        assertThat(ConfiguredRaft.of(config).snapshots().merges()).isEqualTo(MergePolicy.DEFAULT);
+        assertThat(ConfiguredRaft.of(config).snapshots().policy())
                 .isEqualTo(new SnapshotPolicy(100_000, 256 << 20, 3_600_000_000_000L));
     }
 

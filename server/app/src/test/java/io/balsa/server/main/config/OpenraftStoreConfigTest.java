@@ -3,6 +3,8 @@ package io.balsa.server.main.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.balsa.raft.managed.ConfiguredRaft;
+
 import org.junit.jupiter.api.Test;
 
 /// Checks the configuration rules of the OpenRaft + SurrealKV store, one test for each.
@@ -63,8 +65,10 @@ class OpenraftStoreConfigTest {
         var config = parse(THEIR_FILE);
 
         assertThat(config.clientListen()).hasToString("127.0.0.1:8080");
-        assertThat(config.replicationLimits().messageEntriesMax()).isEqualTo(300);
-        assertThat(config.snapshots().policy().periodNanos()).isEqualTo(3_600_000_000_000L);
+        assertThat(ConfiguredRaft.of(config).replicationLimits().messageEntriesMax())
+                .isEqualTo(300);
+        assertThat(ConfiguredRaft.of(config).snapshots().policy().periodNanos())
+                .isEqualTo(3_600_000_000_000L);
     }
 
     @Test

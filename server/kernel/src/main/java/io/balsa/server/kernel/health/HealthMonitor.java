@@ -7,10 +7,9 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.base.Histogram;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftState;
-import io.balsa.raft.core.Timing;
 import io.balsa.raft.model.LogTrust;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.peer.PeerMessages;
 import io.balsa.server.kernel.health.PeerReports.Known;
 import io.balsa.server.kernel.runtime.ServiceRuntime;
 import io.balsa.server.kernel.space.UpkeepTask;
@@ -54,8 +53,8 @@ public final class HealthMonitor {
     private final Supplier<Histogram> fsyncs;
     private final List<HealthCheck> checks = new CopyOnWriteArrayList<>();
     private final int priority;
-    private final ReportTransport transport;
-    private final Timing timing;
+    private final ReportChannel channel;
+    private final long electionMaxNanos;
     private final ServiceRuntime runtime;
     private final PeerReports peers;
     private final long incarnation;
@@ -84,6 +83,9 @@ public final class HealthMonitor {
 
     private record Sample(long nanos, long commitIndex, Histogram fsyncs) {}
 
+    /// How this member campaigns.
+    public record Leadership(int priority, long electionMaxNanos) {}
+
     /// Starts to exchange reports, until the scheduler shuts down.
     ///
     /// @param fsyncs the latencies of all fsyncs of the log
@@ -94,8 +96,8 @@ public final class HealthMonitor {
             UpkeepTask upkeep,
             SteppingAside aside,
             Supplier<Histogram> fsyncs,
-            ReportTransport transport,
-            RaftSetup<?> raft,
+            PeerMessages messages,
+            Leadership leadership,
             ServiceRuntime runtime) {
         this.store = store;
         this.peers = peers;
@@ -103,12 +105,11 @@ public final class HealthMonitor {
         this.upkeep = upkeep;
         this.aside = aside;
         this.fsyncs = fsyncs;
-        this.transport = transport;
-        this.priority = raft.options().priority();
-        this.timing = raft.timing();
+        this.priority = leadership.priority();
+        this.electionMaxNanos = leadership.electionMaxNanos();
         this.runtime = runtime;
         this.incarnation = runtime.random().nextLong();
-        transport.deliverTo(peers);
+        this.channel = ReportChannel.open(messages, peers);
         runtime.scheduler().repeat(this::poll, POLL_NANOS);
     }
 
@@ -217,7 +218,7 @@ public final class HealthMonitor {
                 known,
                 store.members(),
                 overdueIndex,
-                timing.electionMaxNanos(),
+                electionMaxNanos,
                 streaks);
     }
 
@@ -252,7 +253,7 @@ public final class HealthMonitor {
             if (verdict != null) {
                 report.setVerdict(verdict);
             }
-            transport.broadcast(state, report.build());
+            channel.broadcast(state, report.build());
         }
     }
 
@@ -312,7 +313,7 @@ public final class HealthMonitor {
         var reasons = new TreeMap<Long, String>();
         for (var member : state.membership().members()) {
             if (!member.equals(state.member())) {
-                var failure = transport.failure(member);
+                var failure = channel.failure(member);
                 if (!failure.isEmpty() || !peers.of(member).isHeard()) {
                     reasons.put(member.value(), failure);
                 }

@@ -8,8 +8,8 @@ import io.balsa.base.time.Backoff;
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftState.ApplyState;
+import io.balsa.raft.managed.ManagedMember;
 import io.balsa.raft.model.DiskState;
-import io.balsa.raft.node.member.Node;
 import io.balsa.server.kernel.request.FailureCauses;
 import io.balsa.server.kernel.request.RequestDeadlines;
 import io.balsa.server.kernel.store.ReplicatedStore;
@@ -45,7 +45,7 @@ public final class SteppingAside {
     /// A transfer that fails has held up writes.
     private static final long TRANSFER_PAUSE_NANOS = SECONDS.toNanos(5);
 
-    private final Node<?> node;
+    private final ManagedMember<?> node;
     private final ReplicatedStore store;
     private final Upkeep files;
     private final RequestDeadlines deadlines;
@@ -65,7 +65,7 @@ public final class SteppingAside {
 
     /// @param bufferBytesMax how much of the log, and of the revision files, may be unwritten
     public SteppingAside(
-            Node<?> node,
+            ManagedMember<?> node,
             ReplicatedStore store,
             Upkeep files,
             RequestDeadlines deadlines,

@@ -7,8 +7,8 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.base.text.PrintableText;
-import io.balsa.raft.log.repair.LogPlan;
-import io.balsa.raft.log.repair.PlannedRepair;
+import io.balsa.raft.data.LogRepair;
+import io.balsa.raft.data.Remedy;
 import io.balsa.raft.peer.Identity;
 import io.balsa.server.kernel.lifecycle.Decision.Ask;
 import io.balsa.server.kernel.lifecycle.Decision.Discard;
@@ -322,7 +322,7 @@ final class Attempt {
         decide(Survey.NONE);
     }
 
-    private void assemble(Inspected from, LogPlan plan) throws Exception {
+    private void assemble(Inspected from, Remedy.Plan plan) throws Exception {
         if (!hasLoggedRepair) {
             hasLoggedRepair = true;
             LOG.warn(
@@ -335,7 +335,7 @@ final class Attempt {
     /// Fetches the next part that the repair needs, or ends the repair.
     ///
     /// @param progress begins the repair, or passes a response to it
-    private void continueRepair(Offline from, Callable<PlannedRepair> progress) throws Exception {
+    private void continueRepair(Offline from, Callable<LogRepair> progress) throws Exception {
         var identity = from.content().identity();
         try {
             var repair = progress.call();
@@ -347,7 +347,7 @@ final class Attempt {
                 steps.surveyAll(
                         RepairMessages.ask(needed, identity.cluster(), tickets.own()),
                         survey -> {
-                            Callable<PlannedRepair> accept =
+                            Callable<LogRepair> accept =
                                     () -> RepairMessages.accept(survey, needed, repair);
                             steps.run(() -> continueRepair(repairing, accept));
                         });
@@ -389,7 +389,7 @@ final class Attempt {
             greet(greeting, from.content());
         }
         var kernel = platform.start(identity, start.initialMembers(), stores);
-        var member = new SupervisedMember(intent, platform, steps, from, kernel, stores, askedTerm);
+        var member = new SupervisedMember(intent, platform, steps, from, kernel, askedTerm);
         stage = new Started(from.directory(), member);
         member.tick();
         if (greeting == null) {

@@ -1,6 +1,6 @@
 package io.balsa.server.kernel.lifecycle;
 
-import io.balsa.raft.log.repair.LogPlan;
+import io.balsa.raft.data.Remedy;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.peer.Identity;
@@ -46,7 +46,7 @@ sealed interface Decision {
     record Repair() implements Decision {}
 
     /// Restore the damaged log or snapshot from what is intact on any member.
-    record Assemble(LogPlan plan) implements Decision {}
+    record Assemble(Remedy.Plan plan) implements Decision {}
 
     /// Change nothing, and decide again soon.
     ///

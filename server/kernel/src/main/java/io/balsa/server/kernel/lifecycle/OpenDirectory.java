@@ -1,22 +1,21 @@
 package io.balsa.server.kernel.lifecycle;
 
-import static java.util.Objects.requireNonNull;
-
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.files.Checkpoint;
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.kv.store.snapshot.StateRestoration;
 import io.balsa.raft.data.Damage;
-import io.balsa.raft.log.repair.LogPlan;
-import io.balsa.raft.log.repair.MemberStores;
-import io.balsa.raft.log.repair.PlannedRepair;
-import io.balsa.raft.log.repair.StoredMember;
-import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.data.LogRepair;
+import io.balsa.raft.data.OpenData;
+import io.balsa.raft.data.Remedy;
+import io.balsa.raft.managed.DataFiles;
+import io.balsa.raft.managed.ForcedMembership;
+import io.balsa.raft.managed.MemberData;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.node.recovery.GuardedLog;
 import io.balsa.raft.peer.Identity;
 import io.balsa.server.kernel.lifecycle.LocalState.Stopped;
 import io.balsa.server.kernel.lifecycle.Platform.Storage;
-import io.balsa.server.kernel.membership.ForcedMembership;
 import io.balsa.server.kernel.request.NotAMember;
 
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,6 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.List;
 
 /// The data directory of a member that has not started yet: what it holds, and the ways to change
 /// that. Not thread-safe.
@@ -37,15 +35,15 @@ final class OpenDirectory {
     private final Storage storage;
     private final RecoveryFiles files;
 
-    private final StoredMember stored;
+    private final MemberData stored;
 
     OpenDirectory(Storage storage) throws IOException {
         this.storage = storage;
         files = new RecoveryFiles(storage.recovery());
-        stored = new StoredMember(storage.log(), storage.snapshots(), files.record());
+        stored = new MemberData(storage.log(), storage.snapshots(), files.record());
     }
 
-    StoredMember stored() {
+    MemberData stored() {
         return stored;
     }
 
@@ -56,11 +54,11 @@ final class OpenDirectory {
     /// Verifies the log and the snapshot. Quarantines nothing.
     Stopped read(Identity identity) throws IOException {
         var content = stored.inspect(hasValues());
-        var isBlank = content.damage() == null && isBlank(identity, stored.stores());
+        var isBlank = content.damage() == null && isBlank(identity, stored.open());
         return stopped(identity, content.membership(), isBlank, content.damage());
     }
 
-    private static boolean isBlank(Identity identity, MemberStores intact) {
+    private static boolean isBlank(Identity identity, OpenData intact) {
         return intact.lastEntry().index() == 0
                 && NotAMember.isOfBootstrap(intact.log().recovery().ballot(), identity.member());
     }
@@ -104,9 +102,9 @@ final class OpenDirectory {
     }
 
     /// Begins to restore the log.
-    PlannedRepair restore(LogPlan plan) throws IOException {
+    LogRepair restore(Remedy.Plan plan) throws IOException {
         close();
-        if (plan.loan() != null) {
+        if (plan.borrowsSnapshot()) {
             keepValues();
         }
         return stored.restore(plan);
@@ -114,20 +112,20 @@ final class OpenDirectory {
 
     /// Another member's snapshot may be older than its files.
     private void keepValues() throws IOException {
-        if (!MemberStores.hasIntactSnapshot(storage.snapshots())) {
+        if (!hasIntactSnapshot()) {
             Upkeep.keepWithoutCheckpoint(storage.revisions());
         }
     }
 
     /// The stores must be closed.
     private Checkpoint checkpoint() throws IOException {
-        if (!MemberStores.hasIntactSnapshot(storage.snapshots())) {
-            return Checkpoint.NONE;
-        }
-        try (var snapshots = DiskSnapshots.open(storage.snapshots());
-                var latest = requireNonNull(snapshots.open())) {
-            return StateRestoration.checkpointOf(latest.stream());
-        }
+        return hasIntactSnapshot()
+                ? DataFiles.readSnapshot(storage.snapshots(), StateRestoration::checkpointOf)
+                : Checkpoint.NONE;
+    }
+
+    private boolean hasIntactSnapshot() throws IOException {
+        return DataFiles.intactSnapshot(storage.snapshots()).index() > 0;
     }
 
     /// Makes the member the only one of a new cluster, and returns its identity there. Operators
@@ -138,8 +136,14 @@ final class OpenDirectory {
         if (disk.damage() != null) {
             keepLaterRevisions();
         }
-        var opened = stored.stores();
-        var forced = ForcedMembership.prepare(opened.log(), opened.snapshots()).orElse(null);
+        var opened = stored.open();
+        if (opened.log().recovery().ballot().repairing()) {
+            throw new IOException(
+                    "cannot force a new cluster: this member has discarded corrupt data, and has"
+                            + " not caught up since. Use another member or a backup. If there is"
+                            + " none, 'balsa data salvage' saves what is left");
+        }
+        var forced = ForcedMembership.prepare(opened).orElse(null);
         if (forced == null) {
             LOG.info("cluster.force_new (--force-new-cluster) has no effect: there is no data");
             files.setForced(true);
@@ -148,9 +152,12 @@ final class OpenDirectory {
         var cluster = intent.successorOf(self.cluster());
         files.addPredecessor(self.cluster());
         platform.moveTo(cluster);
-        forced.write(self.member(), intent.address().toString());
-        files.record().forget();
-        files.record().setMilestones(List.of());
+        // Clients may have seen writes that this member lacks.
+        forced.write(
+                self.member(),
+                intent.address().toString(),
+                CommandFormat.encode(new Command.RequireBump()));
+        files.record().clear();
         files.storeGenerations(Generations.NONE);
         files.setSuperseded("");
         files.confirmRestore();
@@ -195,21 +202,13 @@ final class OpenDirectory {
         storage.recovery().rename(unfinished, name);
     }
 
-    /// Hands the stores over to the member, with a [GuardedLog].
-    MemberStores release() throws IOException {
+    /// Hands the stores over to the member.
+    OpenData release() throws IOException {
         var stores = stored.release();
         if (stores.lastEntry().index() == 0 && !stores.log().recovery().ballot().repairing()) {
             files.noteGenerations(new Generations(Generations.NEW, files.generations().known()));
         }
-        try {
-            return new MemberStores(
-                    new GuardedLog(stores.log(), files.record()),
-                    stores.snapshots(),
-                    stores.repairs());
-        } catch (IOException failure) {
-            stores.close();
-            throw failure;
-        }
+        return stores;
     }
 
     void close() {

@@ -101,12 +101,12 @@ final class PeerResponder {
         }
         var description = member.describe(request.getCaller().getMemberId());
         var state = member.state();
-        var lender = stage.directory().stored().lender();
-        if (!request.getWantsLog() || member.hasLeader(state) || lender == null) {
+        var stored = stage.directory().stored();
+        if (!request.getWantsLog() || member.hasLeader(state) || !stored.canLend()) {
             return completedFuture(description);
         }
         return readLog(() -> {
-            var log = lender.describe(state.lastEntry(), member.snapshots());
+            var log = stored.inventory(state);
             return description.toBuilder()
                     .setLog(RepairMessages.encode(log, intent.address()))
                     .build();
@@ -116,17 +116,10 @@ final class PeerResponder {
     /// Serves a read of the log or the snapshot, if the caller is a damaged member.
     private @Nullable CompletableFuture<JoinResponse> lend(
             JoinRequest request, Identity self, OpenDirectory directory) {
-        if (self.cluster() != request.getCluster() || directory.stored().lender() == null) {
+        if (self.cluster() != request.getCluster() || !directory.stored().canLend()) {
             return null;
         }
-        Callable<JoinResponse> read =
-                () ->
-                        RepairMessages.serve(
-                                request,
-                                directory.stored(),
-                                stages.get() instanceof Started(_, var member)
-                                        ? member.snapshots()
-                                        : null);
+        Callable<JoinResponse> read = () -> RepairMessages.serve(request, directory.stored());
         if (tickets.isAccepted(request.getTicket())) {
             return readLog(read);
         } else if (!ticketChecks.tryAcquire()) {

@@ -1,8 +1,8 @@
 package io.balsa.server.kernel.lifecycle;
 
 import io.balsa.base.Disk;
-import io.balsa.raft.log.repair.LogFiles;
-import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.data.OpenData;
+import io.balsa.raft.data.StoredLog;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.peer.Identity;
 import io.balsa.server.kernel.member.Kernel;
@@ -60,8 +60,7 @@ public interface Platform {
     /// Starts the member with its ports. It owns the log and the snapshots from here on.
     ///
     /// @param initialMembers empty unless it bootstraps their cluster
-    Kernel start(
-            Identity identity, SortedMap<MemberId, Address> initialMembers, MemberStores stores)
+    Kernel start(Identity identity, SortedMap<MemberId, Address> initialMembers, OpenData stores)
             throws Exception;
 
     /// Shuts the member down if it runs, and releases the directory and the ports.
@@ -70,5 +69,5 @@ public interface Platform {
     /// The content of an open data directory.
     ///
     /// @param recovery for the [RecoveryFiles]
-    record Storage(LogFiles log, Disk snapshots, Disk revisions, Disk recovery) {}
+    record Storage(StoredLog log, Disk snapshots, Disk revisions, Disk recovery) {}
 }

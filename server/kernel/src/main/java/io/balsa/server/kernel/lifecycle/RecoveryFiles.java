@@ -6,7 +6,8 @@ import static java.util.stream.Collectors.toMap;
 
 import io.balsa.base.Disk;
 import io.balsa.base.disk.SmallFiles;
-import io.balsa.raft.log.repair.CommitRecord;
+import io.balsa.raft.data.Milestone;
+import io.balsa.raft.managed.CommitHistory;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.peer.Identity;
 import io.balsa.wire.v1.JoinResponse;
@@ -28,7 +29,7 @@ import java.util.zip.CRC32C;
 ///     FORCED           its last start had `cluster.force_new`
 ///     superseded.txt   why it must not serve again
 ///
-/// The same directory has the files of its [CommitRecord]. Thread-safe.
+/// The same directory has the files of its [CommitHistory]. Thread-safe.
 public final class RecoveryFiles {
 
     private static final String PREDECESSOR = "predecessor-";
@@ -41,7 +42,7 @@ public final class RecoveryFiles {
 
     private final Disk disk;
     private final SmallFiles files;
-    private final CommitRecord record;
+    private final CommitHistory record;
     private volatile Map<String, List<String>> peerUrls;
     private boolean hasUnwrittenUrls;
     private volatile Generations generations;
@@ -50,8 +51,8 @@ public final class RecoveryFiles {
     /// Reads the files. Changes nothing.
     public RecoveryFiles(Disk disk) throws IOException {
         this.disk = disk;
-        files = new SmallFiles(disk);
-        record = new CommitRecord(files);
+        files = new SmallFiles(disk, "unfinished-note");
+        record = new CommitHistory(disk);
         // A damaged line is written again once the member has applied its log.
         peerUrls =
                 intactLines(PEER_URLS).stream()
@@ -120,7 +121,7 @@ public final class RecoveryFiles {
     }
 
     /// How far the log was committed.
-    public CommitRecord record() {
+    public CommitHistory record() {
         return record;
     }
 
@@ -136,8 +137,7 @@ public final class RecoveryFiles {
     }
 
     /// The same for a running member, with what is not recorded yet.
-    JoinResponse.Builder history(
-            Identity self, EntryId committed, List<CommitRecord.Milestone> milestones) {
+    JoinResponse.Builder history(Identity self, EntryId committed, List<Milestone> milestones) {
         var ages = generations;
         return JoinResponse.newBuilder()
                 .setGeneration(ages.own())

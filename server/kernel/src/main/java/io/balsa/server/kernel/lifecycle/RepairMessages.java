@@ -1,24 +1,14 @@
 package io.balsa.server.kernel.lifecycle;
 
-import static java.util.Objects.requireNonNull;
-
 import com.google.protobuf.ByteString;
 
-import io.balsa.raft.core.Charter;
-import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.data.Inventory;
-import io.balsa.raft.log.CharterFormat;
-import io.balsa.raft.log.MembershipFormat;
-import io.balsa.raft.log.repair.CommitRecord.Milestone;
-import io.balsa.raft.log.repair.LogRemains.Span;
-import io.balsa.raft.log.repair.PlannedRepair;
-import io.balsa.raft.log.repair.RecoveryRules;
-import io.balsa.raft.log.repair.StoredMember;
-import io.balsa.raft.log.snapshot.SnapshotId;
-import io.balsa.raft.log.snapshot.SnapshotStore;
+import io.balsa.raft.data.LogRepair;
+import io.balsa.raft.data.Milestone;
+import io.balsa.raft.data.PeerData;
+import io.balsa.raft.managed.MemberData;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.spi.Entry;
 import io.balsa.server.kernel.lifecycle.Decision.Ask;
 import io.balsa.server.kernel.membership.Address;
@@ -57,35 +47,30 @@ final class RepairMessages {
         }
         var snapshot = inventory.snapshot();
         if (snapshot != null) {
-            var membership = snapshot.metadata().membership();
             log.getSnapshotBuilder()
-                    .setLast(Survey.entry(snapshot.id().last()))
-                    .setBytes(snapshot.id().bytes())
-                    .setChecksum(snapshot.id().checksum())
-                    .setMembershipEntry(Survey.entry(membership.id()))
-                    .setMembership(
-                            ByteString.copyFrom(MembershipFormat.encode(membership.membership())))
-                    .setCharter(
-                            ByteString.copyFrom(
-                                    CharterFormat.encode(snapshot.metadata().charter())));
+                    .setLast(Survey.entry(snapshot.last()))
+                    .setBytes(snapshot.bytes())
+                    .setChecksum(snapshot.checksum())
+                    .setMembershipEntry(Survey.entry(snapshot.membershipEntry()))
+                    .setMembership(ByteString.copyFrom(snapshot.membership().duplicate()))
+                    .setCharter(ByteString.copyFrom(snapshot.charter().duplicate()));
         }
         return log.build();
     }
 
     /// What a response tells a damaged member.
-    static RecoveryRules.Peer peer(JoinResponse response) {
+    static PeerData peer(JoinResponse response) {
         var log = response.getLog();
         var spans =
                 log.getSpansList().stream()
                         .map(span ->
-                                new Span(
-                                        "",
+                                new Inventory.Span(
                                         span.getTerm(),
                                         span.getFirst(),
                                         span.getLast(),
                                         span.getPreviousTerm()))
                         .toList();
-        return new RecoveryRules.Peer(
+        return new PeerData(
                 log.getPeerAddress(),
                 response.getLeaderId() > 0 ? MemberId.of(response.getLeaderId()) : null,
                 Survey.id(response.getLast()),
@@ -96,53 +81,43 @@ final class RepairMessages {
     /// Null if it is absent or invalid.
     private static Inventory.@Nullable Snapshot decode(JoinResponse.Snapshot offered) {
         try {
-            var last = Survey.id(offered.getLast());
-            var membership =
-                    new MembershipEntry(
-                            Survey.id(offered.getMembershipEntry()),
-                            MembershipFormat.decode(
-                                    offered.getMembership().asReadOnlyByteBuffer()));
-            var charter =
-                    offered.getCharter().isEmpty()
-                            ? Charter.NONE
-                            : CharterFormat.decode(offered.getCharter().asReadOnlyByteBuffer());
             return new Inventory.Snapshot(
-                    new SnapshotId(last, offered.getBytes(), offered.getChecksum()),
-                    new SnapshotMetadata(last, membership, charter));
+                    Survey.id(offered.getLast()),
+                    offered.getBytes(),
+                    offered.getChecksum(),
+                    Survey.id(offered.getMembershipEntry()),
+                    offered.getMembership().asReadOnlyByteBuffer(),
+                    offered.getCharter().asReadOnlyByteBuffer());
         } catch (IllegalArgumentException _) {
             return null;
         }
     }
 
     /// @param ticket see [Tickets]
-    static Ask ask(PlannedRepair.Request needed, long cluster, ByteString ticket) {
+    static Ask ask(LogRepair.Request needed, long cluster, ByteString ticket) {
         var request =
                 JoinRequest.newBuilder()
                         .setAction(Action.READ)
                         .setCluster(cluster)
                         .setTicket(ticket);
         switch (needed) {
-            case PlannedRepair.ForSnapshot(_, var position) ->
-                    request.setSnapshotPosition(position);
-            case PlannedRepair.ForEntries(_, var first, var lastIndex) ->
+            case LogRepair.ForSnapshot(_, var position) -> request.setSnapshotPosition(position);
+            case LogRepair.ForEntries(_, var first, var lastIndex) ->
                     request.setFirst(Survey.entry(first)).setLastIndex(lastIndex);
         }
         return new Ask(List.of(Address.parse(needed.source())), request.build());
     }
 
     /// Responds to another member's [#ask].
-    ///
-    /// @param store null unless the member is running
-    static JoinResponse serve(JoinRequest request, StoredMember own, @Nullable SnapshotStore store)
-            throws IOException {
+    static JoinResponse serve(JoinRequest request, MemberData own) throws IOException {
         var response = JoinResponse.newBuilder();
         if (request.hasSnapshotPosition()) {
-            var content = own.lendSnapshot(request.getSnapshotPosition(), store);
+            var content = own.lendSnapshot(request.getSnapshotPosition());
             response.addPayloadsBuilder().setContent(ByteString.copyFrom(content));
             return response.build();
         }
         var first = Survey.id(request.getFirst());
-        for (var entry : requireNonNull(own.lender()).entries(first, request.getLastIndex())) {
+        for (var entry : own.lendEntries(first, request.getLastIndex())) {
             response.addPayloadsBuilder()
                     .setKind(entry.kind().name())
                     .setContent(ByteString.copyFrom(entry.payload()));
@@ -151,16 +126,16 @@ final class RepairMessages {
     }
 
     /// Passes the response to an [#ask] on to the repair.
-    static PlannedRepair accept(Survey survey, PlannedRepair.Request needed, PlannedRepair repair)
+    static LogRepair accept(Survey survey, LogRepair.Request needed, LogRepair repair)
             throws IOException {
         if (survey.responses().isEmpty() || survey.responses().getFirst().getPayloadsCount() == 0) {
             throw new IOException(survey.describeProblems());
         }
         var payloads = survey.responses().getFirst().getPayloadsList();
         return switch (needed) {
-            case PlannedRepair.ForSnapshot _ ->
+            case LogRepair.ForSnapshot _ ->
                     repair.acceptSnapshot(payloads.getFirst().getContent().asReadOnlyByteBuffer());
-            case PlannedRepair.ForEntries(_, var first, _) ->
+            case LogRepair.ForEntries(_, var first, _) ->
                     repair.acceptEntries(entries(first, payloads));
         };
     }

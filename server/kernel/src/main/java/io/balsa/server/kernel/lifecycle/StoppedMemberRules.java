@@ -4,7 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.data.Damage;
 import io.balsa.raft.data.Damage.Kind;
-import io.balsa.raft.log.repair.RecoveryRules;
+import io.balsa.raft.data.Remedy;
+import io.balsa.raft.managed.MemberData;
 import io.balsa.server.kernel.lifecycle.Decision.Ask;
 import io.balsa.server.kernel.lifecycle.Decision.Refuse;
 import io.balsa.server.kernel.lifecycle.Decision.Repair;
@@ -112,7 +113,7 @@ record StoppedMemberRules(Intent intent, Survey survey) {
                         addresses, JoinRequest.newBuilder().setCaller(disk.description()).build());
     }
 
-    /// The library's [RecoveryRules] decide, unless histories conflict or the operator has
+    /// The library's [MemberData#remedy] decides, unless histories conflict or the operator has
     /// forbidden repairs.
     private Decision ofDamaged(Stopped disk, Damage damage) {
         var self = disk.identity();
@@ -128,23 +129,19 @@ record StoppedMemberRules(Intent intent, Survey survey) {
                                     + " %s")
                             .formatted(damage.what(), remedy));
         }
-        var rules =
-                new RecoveryRules(
-                        self.member(),
-                        disk.membership().voters(),
-                        Survey.id(disk.description().getCommitted()),
-                        !intent.contacts().isEmpty(),
-                        damage);
-        return switch (rules.decide(survey.peersOf(self).map(RepairMessages::peer).toList())) {
-            case RecoveryRules.Quarantine _ -> new Repair();
-            case RecoveryRules.Restore(var plan) -> new Decision.Assemble(plan);
+        var content = new MemberData.Content(disk.membership(), damage);
+        var committed = Survey.id(disk.description().getCommitted());
+        var peers = survey.peersOf(self).map(RepairMessages::peer).toList();
+        return switch (MemberData.remedy(
+                self.member(), content, committed, !intent.contacts().isEmpty(), peers)) {
+            case Remedy.Quarantine _ -> new Repair();
+            case Remedy.Restore(var plan) -> new Decision.Assemble(plan);
             // Its membership may have been lost too, so it waits for a leader's call.
-            case RecoveryRules.Stop _
-                    when survey.waitedNanos() >= LifecycleRules.LEADER_CALL_NANOS ->
+            case Remedy.Stop _ when survey.waitedNanos() >= LifecycleRules.LEADER_CALL_NANOS ->
                     new Refuse(
                             "%s Nothing was changed, and no other member has the data. %s"
                                     .formatted(damage.what(), remedy));
-            case RecoveryRules.Stop _, RecoveryRules.Wait _ ->
+            case Remedy.Stop _, Remedy.Wait _ ->
                     new Wait(
                             ("%s Waiting for another member that has the data; nothing is changed"
                                             + " until then. If no majority has it, start a member"

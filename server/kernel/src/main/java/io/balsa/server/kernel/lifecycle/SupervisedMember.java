@@ -8,10 +8,9 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.base.text.PrintableText;
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.RaftState;
-import io.balsa.raft.log.repair.MemberStores;
-import io.balsa.raft.log.snapshot.SnapshotStore;
+import io.balsa.raft.managed.LiveHistory;
 import io.balsa.raft.model.LogTrust;
-import io.balsa.raft.node.recovery.GuardedLog;
+import io.balsa.raft.model.MemberId;
 import io.balsa.raft.peer.Identity;
 import io.balsa.server.kernel.lifecycle.Decision.Ask;
 import io.balsa.server.kernel.lifecycle.Decision.Resume;
@@ -61,8 +60,7 @@ final class SupervisedMember {
     private final Kernel kernel;
     private final OpenDirectory directory;
     private final RecoveryFiles files;
-    private final GuardedLog log;
-    private final SnapshotStore snapshots;
+    private final LiveHistory log;
 
     /// What the directory held at the start.
     private final Stopped atStart;
@@ -93,7 +91,6 @@ final class SupervisedMember {
     private int looksInContact;
     private int recordedVersion = KvStore.FIRST_VERSION;
 
-    /// @param stores those that `kernel` runs on
     /// @param askedTerm that of the survey which it sent before it started; 0 if it sent none
     SupervisedMember(
             Intent intent,
@@ -101,7 +98,6 @@ final class SupervisedMember {
             Steps steps,
             Stage.Inspected from,
             Kernel kernel,
-            MemberStores stores,
             long askedTerm) {
         this.intent = intent;
         this.platform = platform;
@@ -112,12 +108,11 @@ final class SupervisedMember {
         this.kernel = kernel;
         this.directory = from.directory();
         this.files = directory.files();
-        this.log = (GuardedLog) stores.log();
-        this.snapshots = stores.snapshots();
+        this.log = directory.stored().liveHistory();
         this.recalledIndex = files.record().committed().index();
         this.askedTerm = askedTerm;
         this.nextGenerationNanos = clock.nanoTime();
-        log.follow(kernel.node()::state);
+        log.follow(kernel.node());
     }
 
     Identity identity() {
@@ -133,10 +128,6 @@ final class SupervisedMember {
         return kernel.node().state();
     }
 
-    SnapshotStore snapshots() {
-        return snapshots;
-    }
-
     // ---- Between decisions ----
 
     /// Keeps the directory's records current, until the attempt is over.
@@ -147,16 +138,10 @@ final class SupervisedMember {
         log.advance();
         steps.run(this::recordPeerUrls);
         steps.run(this::recordVersion);
-        if (mayGiveUpQuarantined()) {
-            steps.run(directory.stored()::deleteQuarantined);
-        }
+        // Quarantined files leave this member less room than the others. Its disk would fill before
+        // they stop the puts, and it could then not even store the compaction.
+        steps.run(() -> directory.stored().makeRoom(kernel.node()));
         clock.schedule(this::tick, TICK_NANOS);
-    }
-
-    /// Quarantined files leave this member less room than the others. Its disk would fill before
-    /// they stop the puts, and it could then not even store the compaction.
-    private boolean mayGiveUpQuarantined() {
-        return kernel.node().diskSpace().isNearlyFull() && state().logTrust() == LogTrust.PROVEN;
     }
 
     /// Records the others' peer URLs, which a restart needs before it can apply its log.
@@ -226,7 +211,7 @@ final class SupervisedMember {
                 isCurrent,
                 isInContact,
                 reported,
-                !log.dropped().isEmpty(),
+                !log.losses().isEmpty(),
                 kernel.node().divergedFrom());
     }
 
@@ -244,7 +229,7 @@ final class SupervisedMember {
     /// Lets the member run until the next decision.
     void resume(Resume decision, Survey survey) {
 
-        kernel.node().trigger().requireEntry(decision.committed());
+        kernel.node().requireEntry(decision.committed());
         listenUnlessInConflict(survey);
         if (!hasAsked) {
             kernel.allowElections();
@@ -260,7 +245,7 @@ final class SupervisedMember {
         }
         hasAsked = true;
         storeGenerations(survey);
-        kernel.health().setFindings(problem, decision.isSeparate(), log.dropped());
+        kernel.health().setFindings(problem, decision.isSeparate(), log.losses());
     }
 
     /// Stores the [Generations]. It raises its own, and tells the others, if that is due and it has
@@ -301,7 +286,7 @@ final class SupervisedMember {
             files.record().raise(known);
         } else if (!mayConflict) {
             // Its revision files were cut back to its snapshot, and may have had the last copy.
-            kernel.node().trigger().recallCommit(known);
+            kernel.node().recallCommit(known);
             kernel.listenToPeers();
             hearsPeers = true;
         }
@@ -309,7 +294,7 @@ final class SupervisedMember {
 
     void reportLoss(long other, String reason) throws IOException {
         LOG.error("{}", reason);
-        log.reportLoss(other, reason);
+        log.reportLoss(MemberId.of(other), reason);
         reported.add(other);
     }
 

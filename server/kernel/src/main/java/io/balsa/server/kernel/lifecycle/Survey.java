@@ -4,11 +4,11 @@ import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.joining;
 
 import io.balsa.raft.data.Inventory;
-import io.balsa.raft.log.repair.CommitRecord;
+import io.balsa.raft.managed.CommitHistory;
+import io.balsa.raft.managed.LiveHistory;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.node.recovery.GuardedLog;
 import io.balsa.raft.peer.Identity;
 import io.balsa.server.kernel.membership.Address;
 import io.balsa.server.kernel.request.FailureCauses;
@@ -156,8 +156,8 @@ record Survey(
             response.getMembersList().forEach(member -> MemberId.of(member.getId()));
             var _ = List.of(id(response.getLast()), id(response.getCommitted()));
 
-            if (response.getMilestonesCount() > CommitRecord.MILESTONES_MAX
-                    || response.getTermStartsCount() > GuardedLog.TERM_STARTS_MAX
+            if (response.getMilestonesCount() > CommitHistory.MILESTONES_MAX
+                    || response.getTermStartsCount() > LiveHistory.TERM_STARTS_MAX
                     || response.getLog().getSpansCount() > Inventory.SPANS_MAX) {
                 return "invalid response: it is too long";
             } else if (response.hasLog()) {

@@ -2,9 +2,9 @@ package io.balsa.server.kernel.member;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.balsa.raft.managed.ManagedMember;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.member.Node;
 import io.balsa.server.kernel.request.FailureCauses;
 import io.balsa.server.kernel.runtime.Scheduler;
 
@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 public final class GracefulShutdown {
     private static final Logger LOG = LoggerFactory.getLogger(GracefulShutdown.class);
 
-    private final Node<?> node;
+    private final ManagedMember<?> node;
     private final Runnable endStreams;
     private final Runnable stop;
     private final long transferNanos;
@@ -57,7 +57,7 @@ public final class GracefulShutdown {
     /// @param stop stops the node, and the services that have threads of their own
     /// @param transferNanos how long to wait for a leadership transfer; 0 for no transfer
     public GracefulShutdown(
-            Node<?> node,
+            ManagedMember<?> node,
             Runnable endStreams,
             Runnable stop,
             long transferNanos,

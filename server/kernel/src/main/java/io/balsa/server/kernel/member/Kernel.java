@@ -2,11 +2,10 @@ package io.balsa.server.kernel.member;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.model.LazyResult;
-import io.balsa.raft.node.member.Node;
+import io.balsa.raft.managed.ManagedMember;
 import io.balsa.server.kernel.auth.Login;
 import io.balsa.server.kernel.health.HealthMonitor;
 import io.balsa.server.kernel.health.Probes;
-import io.balsa.server.kernel.health.ReportTransport;
 import io.balsa.server.kernel.health.SteppingAside;
 import io.balsa.server.kernel.join.JoinRequests;
 import io.balsa.server.kernel.lease.LeaseRequests;
@@ -40,8 +39,7 @@ import java.util.concurrent.CompletableFuture;
 public record Kernel(
         long cluster,
         ServiceRuntime runtime,
-        Node<LazyResult> node,
-        ReportTransport transport,
+        ManagedMember<LazyResult> node,
         KvStore replica,
         ReplicatedStore store,
         // Requests

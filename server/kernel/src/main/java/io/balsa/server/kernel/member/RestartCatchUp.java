@@ -3,9 +3,9 @@ package io.balsa.server.kernel.member;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.balsa.raft.managed.ManagedMember;
 import io.balsa.raft.metrics.RaftCounter;
 import io.balsa.raft.model.LogTrust;
-import io.balsa.raft.node.member.Node;
 import io.balsa.server.kernel.runtime.Scheduler;
 import io.balsa.server.kernel.store.ReplicatedStore;
 
@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// Keeps clients away from a restarted member until it has caught up, so that they go on using the
 /// other members instead of waiting here.
-record RestartCatchUp(Node<?> node, ReplicatedStore store, Scheduler scheduler) {
+record RestartCatchUp(ManagedMember<?> node, ReplicatedStore store, Scheduler scheduler) {
     /// A member that is further behind does not accept its first clients yet.
     private static final long LAG_NANOS = MILLISECONDS.toNanos(100);
 

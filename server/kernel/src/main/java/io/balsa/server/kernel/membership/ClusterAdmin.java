@@ -12,6 +12,7 @@ import io.balsa.raft.RaftException;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.RequestOptions;
 import io.balsa.raft.Subscription;
+import io.balsa.raft.managed.ManagedMember;
 import io.balsa.raft.metrics.RaftCounter;
 import io.balsa.raft.model.ChangeRejection;
 import io.balsa.raft.model.EntryId;
@@ -19,7 +20,6 @@ import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
 import io.balsa.raft.model.MembershipEntry;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.member.Node;
 import io.balsa.server.kernel.membership.ClusterAdmin.ClusterChange.AddLearner;
 import io.balsa.server.kernel.membership.ClusterAdmin.ClusterChange.Conditional;
 import io.balsa.server.kernel.membership.ClusterAdmin.ClusterChange.Transfer;
@@ -47,11 +47,11 @@ import java.util.function.UnaryOperator;
 /// Futures fail with a [RequestFailure]. While there is no leader or another change is in progress,
 /// a request is retried until it times out. Nothing here blocks.
 public final class ClusterAdmin {
-    private final Node<?> node;
+    private final ManagedMember<?> node;
     private final RequestDeadlines deadlines;
 
     /// The cluster of `node`.
-    public ClusterAdmin(Node<?> node, RequestDeadlines deadlines) {
+    public ClusterAdmin(ManagedMember<?> node, RequestDeadlines deadlines) {
         this.node = node;
         this.deadlines = deadlines;
     }
@@ -176,7 +176,7 @@ public final class ClusterAdmin {
     /// Waits for the leader of a later term, unless `to` is the leader already.
     private CompletableFuture<RaftState> awaitElection(@Nullable MemberId to, long term) {
         return node.await()
-                .onLoop(
+                .until(
                         "the new leader",
                         state ->
                                 state.leader() != null

@@ -13,15 +13,10 @@ import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.snapshot.file.DiskSnapshots;
-import io.balsa.raft.model.Ballot;
+import io.balsa.raft.data.OpenData;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Membership;
-import io.balsa.raft.model.MembershipEntry;
-import io.balsa.raft.spi.LogStore;
-import io.balsa.raft.spi.LogWrite;
 import io.balsa.server.kernel.auth.Passwords;
 import io.balsa.server.kernel.codec.Sha256;
 import io.balsa.server.kernel.lifecycle.RecoveryFiles;
@@ -45,7 +40,7 @@ import java.util.function.Consumer;
 /// The content of a store for a member of a new cluster, as if the first log entry had created it.
 /// Members that are filled with the same content start alike.
 public final class RestoredStore {
-    private static final EntryId FIRST = new EntryId(1, 1);
+    private static final EntryId FIRST = OpenData.FIRST_ENTRY;
 
     private static final int KEYS_NAMED_MAX = 20;
 
@@ -92,12 +87,7 @@ public final class RestoredStore {
     /// atomic: discard them if it fails.
     ///
     /// @param store an empty store on the member's disk, which writes the revision files
-    public Summary writeTo(
-            LogStore log,
-            DiskSnapshots snapshots,
-            Disk recovery,
-            InitialMember member,
-            KvStore store)
+    public Summary writeTo(OpenData data, Disk recovery, InitialMember member, KvStore store)
             throws IOException {
         var files = new RecoveryFiles(recovery);
         if (member.predecessor != 0) {
@@ -127,14 +117,9 @@ public final class RestoredStore {
                             FIRST,
                             CommandFormat.encode(new Command.BumpRevision(options.startRevision)));
         }
-        var membership = Membership.ofVoters(member.voters);
-        var metadata = new SnapshotMetadata(FIRST, new MembershipEntry(FIRST, membership));
-        try (var view = store.view();
-                var draft = snapshots.begin(metadata)) {
+        try (var view = store.view()) {
             progress.report("saving the index of", 0);
-            view.writeTo(draft.stream());
-            draft.finish();
-            log.write(LogWrite.reset(new Ballot(FIRST.term(), null), FIRST));
+            data.initialize(Membership.ofVoters(member.voters), view::writeTo);
             progress.report("saving the index of", 1);
         }
         return new Summary(

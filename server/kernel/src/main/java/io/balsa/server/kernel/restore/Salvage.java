@@ -1,7 +1,6 @@
 package io.balsa.server.kernel.restore;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.util.Objects.requireNonNull;
 
 import io.balsa.base.Disk;
 import io.balsa.base.DiskFile;
@@ -28,9 +27,9 @@ import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
-import io.balsa.raft.data.CorruptSnapshotException;
-import io.balsa.raft.log.repair.LogFiles;
-import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.data.StoredLog;
+import io.balsa.raft.managed.DataFiles;
+import io.balsa.raft.managed.SalvagedLog;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.spi.Entry;
 import io.balsa.server.kernel.lifecycle.RecoveryFiles;
@@ -39,7 +38,6 @@ import io.balsa.server.kernel.snapshot.SnapshotFile.Progress;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -69,7 +67,7 @@ public final class Salvage {
     ///
     /// @param cluster 0 if it is not known
     public record Source(
-            long cluster, LogFiles log, Disk snapshots, Disk revisions, Disk recovery) {
+            long cluster, StoredLog log, Disk snapshots, Disk revisions, Disk recovery) {
         public Source {
             snapshots = new TolerantDisk(snapshots);
             revisions = new TolerantDisk(revisions);
@@ -77,7 +75,7 @@ public final class Salvage {
         }
     }
 
-    private record Base(Source source, DiskSnapshots snapshots, EntryId last) {}
+    private record Base(Source source, EntryId last) {}
 
     private Salvage(KvStore store) {
         this.store = store;
@@ -115,7 +113,7 @@ public final class Salvage {
         try (var parts = new OpenResources()) {
             progress.report("reading the index for", 0);
             var log = parts.add(new SalvagedLog(sources.stream().map(Source::log).toList()));
-            var snapshot = latestSnapshot(sources, parts);
+            var snapshot = latestSnapshot(sources);
             var base = snapshot == null || log.hasAllUpTo(snapshot.last) ? null : snapshot;
             var revisions = (base == null ? sources.getFirst() : base.source).revisions;
             var salvage =
@@ -164,31 +162,26 @@ public final class Salvage {
         }
     }
 
-    private static @Nullable Base latestSnapshot(List<Source> sources, OpenResources parts)
-            throws IOException {
+    /// If another snapshot and the logs do not make up for a corrupt one, entries are missing.
+    private static @Nullable Base latestSnapshot(List<Source> sources) throws IOException {
         Base best = null;
         for (var source : sources) {
-            try {
-                var snapshots = parts.add(DiskSnapshots.open(source.snapshots));
-                try (var latest = snapshots.open()) {
-                    if (latest != null
-                            && (best == null
-                                    || latest.metadata().last().index() > best.last.index())) {
-                        latest.stream().transferTo(OutputStream.nullOutputStream());
-                        best = new Base(source, snapshots, latest.metadata().last());
-                    }
-                }
-            } catch (CorruptSnapshotException _) {
-                // If another snapshot and the logs do not make up for it, entries are missing.
+            var last = DataFiles.intactSnapshot(source.snapshots);
+            if (last.index() > (best == null ? 0 : best.last.index())) {
+                best = new Base(source, last);
             }
         }
         return best;
     }
 
     private void restore(Base base, List<Source> sources) throws IOException {
-        try (var latest = requireNonNull(base.snapshots.open())) {
-            store.restore(latest.stream());
-        }
+        var _ =
+                DataFiles.readSnapshot(
+                        base.source.snapshots,
+                        content -> {
+                            store.restore(content);
+                            return true;
+                        });
         last = base.last;
         var declared = store.upkeep().lost().ranges();
         store.upkeep()

@@ -5,7 +5,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.kv.store.model.StoreCounters.Counter;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.Trigger;
-import io.balsa.raft.node.options.SnapshotOptions.SnapshotPolicy;
 import io.balsa.server.kernel.runtime.Scheduler;
 import io.balsa.server.kernel.store.ReplicatedStore;
 
@@ -33,16 +32,18 @@ public final class EarlySnapshots {
     /// At most those that the snapshot covers.
     private long savedKeyWrites;
 
-    private EarlySnapshots(ReplicatedStore store, Trigger trigger, SnapshotPolicy policy) {
+    private EarlySnapshots(ReplicatedStore store, Trigger trigger, long entriesMax) {
         this.store = store;
         this.trigger = trigger;
-        this.entriesMin = policy.entriesMax() / FREQUENCY_MAX;
+        this.entriesMin = entriesMax / FREQUENCY_MAX;
     }
 
     /// Starts the task, which runs until the member stops.
+    ///
+    /// @param entriesMax after how many entries the policy takes a snapshot
     public static void start(
-            ReplicatedStore store, Trigger trigger, SnapshotPolicy policy, Scheduler scheduler) {
-        scheduler.repeat(new EarlySnapshots(store, trigger, policy)::poll, INTERVAL_NANOS);
+            ReplicatedStore store, Trigger trigger, long entriesMax, Scheduler scheduler) {
+        scheduler.repeat(new EarlySnapshots(store, trigger, entriesMax)::poll, INTERVAL_NANOS);
     }
 
     /// An entry may be a transaction that writes many keys.

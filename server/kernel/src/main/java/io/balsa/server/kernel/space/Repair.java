@@ -11,8 +11,8 @@ import io.balsa.kv.store.files.Rebuild;
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.kv.store.files.Upkeep.Statistics;
 import io.balsa.kv.store.model.ValueAddress.Range;
+import io.balsa.raft.managed.ManagedMember;
 import io.balsa.raft.model.Role;
-import io.balsa.raft.node.member.Node;
 import io.balsa.server.kernel.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;
@@ -43,7 +43,7 @@ final class Repair implements Closeable {
 
     private final Upkeep files;
     private final ReplicatedStore store;
-    private final Node<?> node;
+    private final ManagedMember<?> node;
     private final Runnable wake;
 
     /// The files that this round has yet to try.
@@ -59,7 +59,7 @@ final class Repair implements Closeable {
     private final AtomicLong replacedFiles = new AtomicLong();
 
     /// @param wake makes the owner call [#advance] soon
-    Repair(Upkeep files, ReplicatedStore store, Node<?> node, Runnable wake, long now) {
+    Repair(Upkeep files, ReplicatedStore store, ManagedMember<?> node, Runnable wake, long now) {
         this.files = files;
         this.store = store;
         this.node = node;
@@ -122,7 +122,7 @@ final class Repair implements Closeable {
                 .filter(member -> !member.equals(state.member()))
                 .map(member ->
                         new OtherFiles((file, position, bytes) ->
-                                node.trigger().readFile(member, file, position, bytes)))
+                                node.readFile(member, file, position, bytes)))
                 .toList();
     }
 
@@ -169,7 +169,7 @@ final class Repair implements Closeable {
         if (store.state().role() instanceof Role.Leader) {
             var _ = node.membership().transferLeadershipIfLeader();
         } else {
-            node.trigger().fetchSnapshot();
+            node.fetchSnapshot();
         }
     }
 

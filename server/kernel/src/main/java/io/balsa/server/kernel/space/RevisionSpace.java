@@ -40,6 +40,11 @@ public final class RevisionSpace implements DiskUser {
         return request;
     }
 
+    @Override
+    public boolean isDamaged() {
+        return files.isDamaged();
+    }
+
     // ---- For the upkeep ----
 
     void onRequest(Runnable wake) {

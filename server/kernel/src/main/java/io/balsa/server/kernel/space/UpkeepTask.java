@@ -15,9 +15,9 @@ import io.balsa.kv.store.files.Upkeep.Statistics;
 import io.balsa.kv.store.index.OrderedKeyValues;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.raft.Consistency;
+import io.balsa.raft.Trigger;
+import io.balsa.raft.managed.ManagedMember;
 import io.balsa.raft.model.DiskState;
-import io.balsa.raft.node.member.Node;
-import io.balsa.raft.node.member.NodeTrigger;
 import io.balsa.raft.spi.DiskFullException;
 import io.balsa.raft.spi.DiskSpace;
 import io.balsa.server.kernel.runtime.Scheduler;
@@ -57,7 +57,7 @@ public final class UpkeepTask implements AutoCloseable {
 
     private final Upkeep files;
     private final ReplicatedStore store;
-    private final Node<?> node;
+    private final ManagedMember<?> node;
     private final Scheduler clock;
     private final DiskSpace space;
     private final RevisionSpace usage;
@@ -94,7 +94,7 @@ public final class UpkeepTask implements AutoCloseable {
             Upkeep files,
             RevisionSpace usage,
             ReplicatedStore store,
-            Node<?> node,
+            ManagedMember<?> node,
             CompactionLog compactions,
             long scrubIntervalNanos,
             long bufferBytesMax,
@@ -163,7 +163,7 @@ public final class UpkeepTask implements AutoCloseable {
         files.setLeftBehind(isLeftBehind);
         if (isLeftBehind && store.state().disk() == DiskState.FULL && now - fetchAt >= 0) {
             fetchAt = now + FETCH_PAUSE_NANOS;
-            node.trigger().fetchSnapshot();
+            node.fetchSnapshot();
         }
     }
 
@@ -254,7 +254,7 @@ public final class UpkeepTask implements AutoCloseable {
 
         private final Upkeep files;
         private final DiskSpace space;
-        private final NodeTrigger trigger;
+        private final Trigger trigger;
         private final CompactionLog compactions;
 
         private long lastLiveBytes = Long.MAX_VALUE;
@@ -270,7 +270,7 @@ public final class UpkeepTask implements AutoCloseable {
         CleaningSchedule(
                 Upkeep files,
                 DiskSpace space,
-                NodeTrigger trigger,
+                Trigger trigger,
                 CompactionLog compactions,
                 long now) {
             this.files = files;

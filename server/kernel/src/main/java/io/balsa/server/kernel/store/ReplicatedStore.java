@@ -34,9 +34,9 @@ import io.balsa.raft.Applied;
 import io.balsa.raft.Consistency;
 import io.balsa.raft.RaftState;
 import io.balsa.raft.RequestOptions;
+import io.balsa.raft.managed.ManagedMember;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.MemberId;
-import io.balsa.raft.node.member.Node;
 import io.balsa.server.kernel.request.CallerContext;
 import io.balsa.server.kernel.request.NotAMember;
 import io.balsa.server.kernel.request.PermissionCheck;
@@ -81,7 +81,7 @@ public final class ReplicatedStore {
 
     private static final RequestOptions UNCOPIED = ONCE.uncopied();
 
-    private final Node<LazyResult> node;
+    private final ManagedMember<LazyResult> node;
     private final KvStore store;
     private final RequestDeadlines deadlines;
     private volatile Options options;
@@ -97,7 +97,10 @@ public final class ReplicatedStore {
 
     /// The store of a member that has just started.
     public ReplicatedStore(
-            Node<LazyResult> node, KvStore store, RequestDeadlines deadlines, Options options) {
+            ManagedMember<LazyResult> node,
+            KvStore store,
+            RequestDeadlines deadlines,
+            Options options) {
         this.node = node;
         this.store = store;
         this.deadlines = deadlines;

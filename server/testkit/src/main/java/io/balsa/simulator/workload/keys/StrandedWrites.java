@@ -73,7 +73,7 @@ final class StrandedWrites {
         for (var number = 0; number < WRITES; number++) {
             after(context.random().nextLong(PAUSE_NANOS / 2), () -> write.accept(member.address()));
         }
-        var timeout = BASE_TIMEOUT_NANOS + 2 * member.config().timing().electionMinNanos();
+        var timeout = BASE_TIMEOUT_NANOS + 2 * member.config().electionNanos();
         after(timeout - PAUSE_NANOS / 4, () -> context.faults().pause(member, PAUSE_NANOS));
     }
 

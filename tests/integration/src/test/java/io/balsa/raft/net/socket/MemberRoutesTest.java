@@ -14,6 +14,7 @@ import io.balsa.raft.net.protocol.SocketSettings.PeerTls;
 import io.balsa.raft.net.protocol.SocketSettings.SocketEventLoop;
 import io.balsa.raft.net.tcp.TcpProtocol;
 import io.balsa.raft.peer.Identity;
+import io.balsa.raft.peer.SharedSecret;
 import io.balsa.tls.TlsPolicy.Verification;
 
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,10 @@ class MemberRoutesTest {
 
     @Test
     void theSecretMakesAnUnlistedMemberKnown() {
-        assertThat(routes(null, SecretProofs.of("0123456789abcdef")).isKnown(UNLISTED)).isTrue();
+        assertThat(
+                        routes(null, new SecretProofs(SharedSecret.of("0123456789abcdef")))
+                                .isKnown(UNLISTED))
+                .isTrue();
     }
 
     @Test

@@ -6,6 +6,7 @@ import static io.balsa.raft.testkit.contract.Polling.until;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.raft.model.GroupId;
@@ -57,7 +58,7 @@ class PeerVerificationIT {
 
         try (var two = open(TWO, files, Map.of());
                 var client = new SocketClient(new TcpProtocol(), listener, options)) {
-            two.serve((_, caller) -> completedFuture(copyFromUtf8(caller)));
+            two.serve((_, caller) -> completedFuture(UTF_8.encode(caller)));
             var response = client.call(new PeerAddress("127.0.0.1", two.port()), copyFromUtf8("a"));
 
             assertThat(response.join().toStringUtf8()).startsWith("CN=two at 127.0.0.1:");

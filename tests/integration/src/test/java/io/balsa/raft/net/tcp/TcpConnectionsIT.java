@@ -13,6 +13,7 @@ import io.balsa.raft.net.TransportOptions;
 import io.balsa.raft.net.socket.SocketTransport;
 import io.balsa.raft.peer.Identity;
 import io.balsa.raft.peer.PeerAddress;
+import io.balsa.raft.peer.SharedSecret;
 import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.testkit.network.Mailbox;
 import io.balsa.raft.transport.v1.Wire;
@@ -133,7 +134,9 @@ class TcpConnectionsIT {
     /// responses.
     @Test
     void limitsTheNumberOfChallenges() throws IOException {
-        var options = TransportOptions.DEFAULT.with(SecretProofs.of("0123456789abcdef"));
+        var options =
+                TransportOptions.DEFAULT.with(
+                        new SecretProofs(SharedSecret.of("0123456789abcdef")));
         var identity = new Identity(TcpNetwork.CLUSTER, ONE);
         var here = PeerAddress.parse("127.0.0.1:0");
         try (var guarded =

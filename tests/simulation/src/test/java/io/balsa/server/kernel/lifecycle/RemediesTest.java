@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.raft.log.repair.CommitRecord;
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
@@ -233,7 +234,7 @@ class RemediesTest {
         assertThat(intact.refusal()).contains("writes are lost");
         assertThat(http.get(others.getFirst(), "/cluster/health")).doesNotContain("WRITES_LOST");
         intact.disk().powerOn();
-        new RecoveryFiles(intact.recoveryDisk()).record().forget();
+        new CommitRecord(intact.recoveryDisk()).forget();
 
         members.cluster().cutJoinRequests((_, _) -> false);
         intact.start();

@@ -5,13 +5,13 @@ import io.balsa.base.GrowingFile;
 import io.balsa.base.disk.MemoryDisk;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.data.CorruptSnapshotException;
+import io.balsa.raft.data.SnapshotChain;
 import io.balsa.raft.log.directory.QuarantinedFiles;
 import io.balsa.raft.log.snapshot.OpenSnapshot;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotRules;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.SnapshotStore.IncomingSnapshot;
-import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotChain;
 import io.balsa.raft.log.snapshot.SnapshotStore.SnapshotDraft;
 import io.balsa.raft.model.EntryId;
 

@@ -2,6 +2,7 @@ package io.balsa.raft.log.snapshot.file;
 
 import io.balsa.base.Disk;
 import io.balsa.raft.data.CorruptSnapshotException;
+import io.balsa.raft.data.SnapshotReport;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots.Finished;
 
 import java.io.IOException;
@@ -10,21 +11,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/// The result of verifying one snapshot file. Startup stops at the first corruption; this
-/// continues, so that an operator sees its extent.
-///
-/// @param isNeeded false if a newer base supersedes it
-/// @param corruption one sentence for each corrupt region; empty if the file is intact
-public record SnapshotCheck(String file, boolean isNeeded, List<String> corruption) {
+/// Verifies snapshot files. Startup stops at the first corruption; this continues, so that an
+/// operator sees its extent.
+public final class SnapshotCheck {
     /// Further corrupt blocks of a file are only counted.
     private static final int PLACES_MAX = 100;
 
+    private SnapshotCheck() {}
+
     /// Reads all finished files, the oldest first, and changes nothing.
-    public static List<SnapshotCheck> of(Disk disk) throws IOException {
+    public static List<SnapshotReport> of(Disk disk) throws IOException {
         var bases = DiskSnapshots.finished(disk, DiskSnapshots.BASE);
         var names = new TreeSet<>(bases);
         names.addAll(DiskSnapshots.finished(disk, DiskSnapshots.DELTA));
-        var reports = new ArrayList<SnapshotCheck>();
+        var reports = new ArrayList<SnapshotReport>();
         Finished before = null;
         for (var name : names) {
             var isNeeded = bases.isEmpty() || name.compareTo(bases.getLast()) >= 0;
@@ -41,7 +41,7 @@ public record SnapshotCheck(String file, boolean isNeeded, List<String> corrupti
                 corruption.add(found.corruption());
             }
             before = file;
-            reports.add(new SnapshotCheck(name, isNeeded, List.copyOf(corruption)));
+            reports.add(new SnapshotReport(name, isNeeded, List.copyOf(corruption)));
         }
         return reports;
     }

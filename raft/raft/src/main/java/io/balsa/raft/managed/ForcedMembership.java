@@ -1,10 +1,8 @@
-package io.balsa.server.kernel.membership;
+package io.balsa.raft.managed;
 
-import io.balsa.kv.store.codec.CommandFormat;
-import io.balsa.kv.store.command.Command;
 import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.data.OpenData;
 import io.balsa.raft.log.MembershipFormat;
-import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.model.Ballot;
 import io.balsa.raft.model.EntryId;
 import io.balsa.raft.model.LogSlice;
@@ -18,19 +16,20 @@ import io.balsa.raft.spi.LogWrite;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Makes a stopped member the only one of its cluster, after the others are permanently lost.
+/// Makes a stopped member the only one of its group, after the others are permanently lost.
 ///
 /// It appends a membership that no quorum has agreed to, in a term of its own. That commits the
 /// whole log: a member cannot tell which of its last entries were committed, and keeping them loses
 /// no acknowledged write in that log. Raft cannot protect this history from the old members, so the
-/// caller must first give the member a cluster id that they reject. Clients may have seen writes
-/// that this member lacks, so a bump of the revision is required.
+/// caller must first give the member a cluster id that they reject, and
+/// [clear][CommitHistory#clear] its history. Clients may have seen commands that this member lacks.
 public final class ForcedMembership {
     private final LogStore log;
     private final Membership previous;
@@ -48,20 +47,18 @@ public final class ForcedMembership {
         this.isLogObsolete = isLogObsolete;
     }
 
-    /// Reads a member's data, and changes nothing yet. Empty if it has never been part of a
-    /// cluster.
+    /// Reads a member's data, and changes nothing yet. Empty if it has never been part of a group.
     ///
     /// @throws IOException if the member knows that it has lost data
-    public static Optional<ForcedMembership> prepare(LogStore log, SnapshotStore snapshots)
-            throws IOException {
+    public static Optional<ForcedMembership> prepare(OpenData data) throws IOException {
+        var log = data.log();
         if (log.recovery().ballot().repairing()) {
             throw new IOException(
                     "cannot force a new cluster: this member has discarded corrupt data, and has"
-                            + " not caught up since. Use another member or a backup. If there is"
-                            + " none, 'balsa data salvage' saves what is left");
+                            + " not caught up since. Use another member or a backup.");
         }
         var entries = log.recovery().log();
-        var snapshot = snapshots.latest();
+        var snapshot = DataFiles.stores(data).snapshots().latest();
         if (snapshot != null && !contains(entries, snapshot.last())) {
             return Optional.of(
                     new ForcedMembership(
@@ -93,7 +90,8 @@ public final class ForcedMembership {
     /// Writes the new membership. The log must be opened again before the member starts.
     ///
     /// @param address the member's peer address, if the previous membership lacks it
-    public void write(MemberId self, String address) throws IOException {
+    /// @param command the first of the new cluster, which can tell the state machine about the loss
+    public void write(MemberId self, String address, ByteBuffer command) throws IOException {
         var retired = previous.members();
         retired.addAll(previous.retired());
         retired.remove(self);
@@ -119,6 +117,6 @@ public final class ForcedMembership {
                                 new Entry(
                                         new EntryId(term, last.index() + 2),
                                         Entry.Kind.COMMAND,
-                                        CommandFormat.encode(new Command.RequireBump())))));
+                                        command))));
     }
 }

@@ -1,8 +1,9 @@
-package io.balsa.server.kernel.restore;
+package io.balsa.raft.managed;
 
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.base.disk.TolerantDisk;
+import io.balsa.raft.data.StoredLog;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.LogRemains;
 import io.balsa.raft.log.repair.LogRemains.Piece;
@@ -22,7 +23,7 @@ import java.util.List;
 
 /// The most up-to-date of several members' logs, any of which may be corrupt or quarantined. Where
 /// it is, its entries come from another log that is known to match it (Raft §5.3). Not thread-safe.
-final class SalvagedLog implements Closeable {
+public final class SalvagedLog implements Closeable {
     private static final int BATCH_BYTES = 8 << 20;
 
     private final IdentityHashMap<Span, Reader> readers = new IdentityHashMap<>();
@@ -35,10 +36,12 @@ final class SalvagedLog implements Closeable {
         List<Entry> read(EntryId first, long lastIndex, long bytesMax) throws IOException;
     }
 
-    SalvagedLog(List<LogFiles> members) throws IOException {
+    /// Scans the logs of stopped members of one group.
+    public SalvagedLog(List<StoredLog> members) throws IOException {
         var all = new ArrayList<Span>();
         var latest = List.<Span>of();
-        for (var files : members) {
+        for (var log : members) {
+            var files = DataFiles.files(log);
             var spans = files.exists() ? add(files) : List.<Span>of();
             all.addAll(spans);
             latest = end(spans).compareTo(end(latest)) > 0 ? spans : latest;
@@ -96,24 +99,24 @@ final class SalvagedLog implements Closeable {
                                 store.read(first.index(), lastIndex, bytesMax));
                 last = start.index() - 1;
             }
-        } catch (CorruptLogException _) {
+        } catch (CorruptLogException corrupt) {
             isProven |= end(spans).equals(files.lastEntry());
         }
         return spans;
     }
 
     /// Whether any of the logs ends where its member, which had caught up, left it.
-    boolean isProven() {
+    public boolean isProven() {
         return isProven;
     }
 
     /// Whether the entries before its first were purged, or it has none.
-    boolean needsSnapshot() {
+    public boolean needsSnapshot() {
         return pieces.isEmpty() || (isPurged && pieces.getFirst().first().index() > 1);
     }
 
     /// Whether it has every entry from the first one to `last`, and so can replace that snapshot.
-    boolean hasAllUpTo(EntryId last) {
+    public boolean hasAllUpTo(EntryId last) {
         var next = 1L;
         for (var piece : pieces) {
             if (piece.first().index() != next || piece.lastIndex() >= last.index()) {
@@ -124,13 +127,13 @@ final class SalvagedLog implements Closeable {
         return false;
     }
 
-    long lastIndex() {
+    public long lastIndex() {
         return pieces.isEmpty() ? 0 : pieces.getLast().lastIndex();
     }
 
     /// The next consecutive entries after `index`, skipping those that no log has. Empty at the
     /// end.
-    List<Entry> after(long index) throws IOException {
+    public List<Entry> after(long index) throws IOException {
         for (var piece : pieces) {
             if (piece.lastIndex() > index) {
                 return requireNonNull(readers.get(piece.span()))

@@ -1,4 +1,4 @@
-package io.balsa.server.kernel.restore;
+package io.balsa.raft.managed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
