@@ -342,6 +342,47 @@ class Http2Test {
     }
 
     @Test
+    void aCallOfTheBurstIsToComeAgainEvenIfItLacksMemoryAfterTheLimitHasReopened()
+            throws Exception {
+        ledger = new Ledger(2 * MIB);
+        var owner = new Classification("", true, Reserve.NONE);
+        var taken = new ArrayList<Reservation>();
+        for (var connection = 0; connection < 5_000; connection++) {
+            for (var account : List.of(Account.REQUESTS, Account.INPUT)) {
+                taken.add(ledger.newPayer(owner).budget(account).reservation());
+                var _ = taken.getLast().add(500);
+            }
+        }
+        connect(PortFixture.echo(), MIB);
+        writer.writeSettingsAck(context, context.newPromise());
+        call(1, EchoService.ONCE);
+        call(3, EchoService.ONCE);
+        assertThat(responses()).containsExactly("limit 0", "3 reset REFUSED_STREAM");
+        writer.writeSettingsAck(context, context.newPromise());
+        deliver();
+        channel.advanceTimeBy(500, MILLISECONDS);
+        assertThat(responses()).containsExactly("limit 1");
+
+        data(1, message("x".repeat(10_000)), false);
+
+        assertThat(responses()).containsExactly("limit 0", "1 reset REFUSED_STREAM");
+
+        writer.writeSettingsAck(context, context.newPromise());
+        writer.writeSettingsAck(context, context.newPromise());
+        deliver();
+        channel.advanceTimeBy(500, MILLISECONDS);
+        assertThat(responses()).containsExactly("limit 1");
+        call(5, EchoService.ONCE);
+        data(5, message("x".repeat(10_000)), false);
+
+        assertThat(responses())
+                .as("one at a time has not helped")
+                .isNotEmpty()
+                .doesNotContain("limit 0", "5 reset REFUSED_STREAM");
+        taken.forEach(Reservation::release);
+    }
+
+    @Test
     void aClientThatAcknowledgesNoSettingsGetsOnlyAFew() throws Exception {
         ledger = new Ledger(8 * MIB);
         connect(PortFixture.echo(), MIB);

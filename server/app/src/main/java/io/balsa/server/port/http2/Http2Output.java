@@ -157,7 +157,7 @@ public final class Http2Output {
     ///
     /// @return false if that has not helped before. The stream is then left as it is
     public boolean postpone(Http2Stream stream) {
-        var canWait = streams.close();
+        var canWait = streams.close(stream);
         if (canWait) {
             execute(() -> reset(stream, Http2Error.REFUSED_STREAM));
         }

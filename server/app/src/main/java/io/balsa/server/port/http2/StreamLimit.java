@@ -23,11 +23,16 @@ final class StreamLimit {
 
     private static final long GROWTH_MILLIS = 500;
 
+    private final Http2Connection connection;
     private final ClientConnection client;
     private final Http2Connection.PropertyKey lastingKey;
     private final int windowMax;
     private final IntConsumer announcement;
     private @Nullable Future<?> growth;
+
+    /// The last stream that began before the window reopened. Its data may arrive much later.
+    private int lastOfBurst;
+
     private int window;
     private int lasting;
     private int announced;
@@ -37,6 +42,7 @@ final class StreamLimit {
     ///
     /// @param announcement tells the client a new limit
     StreamLimit(Http2Connection connection, ClientConnection client, IntConsumer announcement) {
+        this.connection = connection;
         this.client = client;
         this.lastingKey = connection.newKey();
         this.windowMax = client.callsMax();
@@ -67,8 +73,8 @@ final class StreamLimit {
     }
 
     /// A call has got no memory. Returns false if that happens even with one call at a time.
-    boolean close() {
-        if (window == 1) {
+    boolean close(Http2Stream call) {
+        if (window == 1 && call.id() > lastOfBurst) {
             return false;
         }
         if (window > 0) {
@@ -88,6 +94,7 @@ final class StreamLimit {
 
     private void grow() {
         if (unacknowledged == 0) { // Otherwise the calls that were too many may still be arriving.
+            lastOfBurst = window == 0 ? connection.remote().lastStreamCreated() : lastOfBurst;
             window = Math.clamp(client.hasAmpleMemory() ? 2L * window : window, 1, windowMax);
             announce();
         }
