@@ -181,7 +181,7 @@ final class SimulatedMember<R> implements FaultTarget {
         }
     }
 
-    /// Null if the disk has no space to finish what a crash interrupted.
+    /// Null if the disk has no space to finish what a crash interrupted, or cannot be read.
     private @Nullable Node<R> begin(
             RaftSetup.Environment world, RegisterStateMachine<R> registers) {
         var initialMembership = bootstraps ? group.initialMembership() : null;
@@ -198,7 +198,8 @@ final class SimulatedMember<R> implements FaultTarget {
         try {
             return Node.start(setup);
         } catch (UncheckedIOException failure) {
-            if (failure.getCause() instanceof DiskFullException) {
+            if (failure.getCause() instanceof DiskFullException
+                    || failure.getCause() instanceof InjectedReadError) {
                 return null;
             }
             throw failure;
