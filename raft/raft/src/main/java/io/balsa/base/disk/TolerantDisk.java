@@ -14,9 +14,6 @@ import java.util.List;
 public final class TolerantDisk implements Disk {
     private static final int READ_ATTEMPTS_MAX = 5;
 
-    /// The unit in which a disk fails to read.
-    private static final int PAGE_BYTES = 4 << 10;
-
     private final Disk disk;
     private boolean hasUnreadablePages;
 
