@@ -33,7 +33,11 @@ class GrpcTlsIT {
     private static final MemberId TWO = MemberId.of(2);
 
     private final TestCredentials credentials = new TestCredentials();
-    private final GrpcNetwork network = new GrpcNetwork(GrpcNetwork.TIMING, credentials);
+
+    /// Makes no second attempt beside a slow handshake: the one that loses would count as rejected.
+    private final GrpcNetwork network =
+            new GrpcNetwork(GrpcNetwork.timing(250, 1_000), credentials);
+
     private final Mailbox mailboxOfOne = new Mailbox();
     private final Mailbox mailboxOfTwo = new Mailbox();
     private final SocketTransport two = network.open(TWO);
