@@ -26,6 +26,7 @@ import io.balsa.simulator.property.lock.MutualExclusion;
 import io.balsa.simulator.property.operator.HealthChecksAreTruthful;
 import io.balsa.simulator.property.operator.VersionWaitsForAllMembers;
 import io.balsa.simulator.property.recipe.HoldersKnow;
+import io.balsa.simulator.property.recovery.HealsOrNamesTheCommand;
 import io.balsa.simulator.property.recovery.LastCopiesStay;
 import io.balsa.simulator.property.recovery.OneHistoryServes;
 import io.balsa.simulator.property.storage.FilesSurviveCrashes;
@@ -336,6 +337,22 @@ final class PlantedBugs {
                 new Case(
                         in(Simulator.RECOVERY),
                         LastCopiesStay.class,
+                        inKernel(
+                                "a damaged member deletes its values, to get them from the others",
+                                "lifecycle/OpenDirectory",
+                                new Change(
+                                        "var isBlank =",
+                                        """
+                                        if (content.damage() != null) {
+                                            for (var name : storage.revisions().list()) {
+                                                storage.revisions().delete(name);
+                                            }
+                                        }
+                                        var isBlank =\
+                                        """))),
+                new Case(
+                        in(Simulator.RECOVERY),
+                        HealsOrNamesTheCommand.class,
                         inFile(
                                 "a damaged member gives up its data as soon as it has asked",
                                 LIBRARY + "log/repair/RecoveryRules.java",
