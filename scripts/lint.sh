@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Runs ShellCheck, ESLint, go vet and Ruff on the files that were added after Balsa 0.1.0, and the
-# TypeScript checker on those of the console. A file of 0.1.0 is exempt, also if it has been moved.
+# Runs ShellCheck, ESLint, go vet, Ruff and clang-tidy on the files that were added after Balsa 0.1.0, and
+# the TypeScript checker on those of the console. A file of 0.1.0 is exempt, also if it has been moved.
 #
 # It installs a linter into target/tools once there is a file for it. Maven checks the Java sources.
 # shellcheck disable=SC2317,SC2329 # The lint_ functions are called by a computed name.
@@ -28,6 +28,11 @@ lint_python() {
   [ -x "$home/bin/ruff" ] ||
     { provide python && python3 -m venv "$home" && "$home/bin/pip" install --quiet "ruff==$ruff"; } || return
   "$home/bin/ruff" check --quiet --no-cache "$@"
+}
+
+lint_c() {
+  provide clang-tidy && clang-tidy-22 --quiet --warnings-as-errors='*' \
+    --checks='bugprone-*,-bugprone-easily-swappable-parameters,-bugprone-reserved-identifier' "$@" -- -std=c23 -Wall -Wextra
 }
 
 lint_go() {
@@ -72,6 +77,7 @@ languages_of() {
     *.js | *.mjs | *.cjs) echo javascript ;;
     *.py) echo python ;;
     *.go) echo go ;;
+    *.c) echo c ;;
     *.sh) echo shell ;;
     *) [ ! -x "$1" ] || ! head -n 1 "$1" | grep -qE '^#!.*\b(ba)?sh$' || echo shell ;;
   esac
@@ -82,7 +88,7 @@ mapfile -d '' added < <(
   git ls-files -z --others --exclude-standard
 )
 result=0
-for language in shell javascript console go python; do
+for language in shell javascript console go python c; do
   files=()
   for file in "${added[@]}"; do
     [[ " $(languages_of "$file") " != *" $language "* ]] || files+=("$file")

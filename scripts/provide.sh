@@ -25,6 +25,7 @@ provide() {
       xz) from_debian xz xz-utils ;;
       python) python3 -c 'import ensurepip' 2>/dev/null || apt_install python3-venv ;;
       go) from_conda go go-nocgo=1.27 ;;
+      clang-tidy) from_conda clang-tidy-22 clang-tools=22 clang=22 ;;
       npm) from_conda npm nodejs=26 ;;
       weed) from_conda weed seaweedfs=4.18 ;;
       kubernetes) from_conda kube-apiserver kubernetes-{server,node,client}=$kubernetes ;;

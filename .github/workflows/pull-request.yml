@@ -35,6 +35,7 @@ jobs:
         with: {go-version: "1.27", cache: false}
       - uses: actions/setup-node@v7
         with: {node-version: 26}
+      - uses: mamba-org/setup-micromamba@v3
       - run: sudo apt-get update && sudo apt-get install -y etcd-server
       - run: .ci/run
 

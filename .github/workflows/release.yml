@@ -30,6 +30,7 @@ jobs:
           cache: maven
       - uses: stCarolas/setup-maven@v5.1
         with: {maven-version: 3.10.3}
+      - uses: mamba-org/setup-micromamba@v3
       - run: sudo apt-get update && sudo apt-get install -y etcd-server
       - run: .ci/run
       - run: |
