@@ -298,7 +298,7 @@ class SlowMemberTest {
                 suffer(Fault.STARVED_CPU, List.of(first), 1);
             } else {
                 members.advance(ofSeconds(1));
-                if (leader.running().kernel().health().priorityOf(first.id()) >= 0) {
+                if (leader.running().kernel().health().successors().priorityOf(first.id()) >= 0) {
                     members.await(
                             leader.running()
                                     .kernel()

@@ -30,8 +30,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -214,28 +212,6 @@ public final class Autopilot implements Replacer {
 
     // ---- Priorities ----
 
-    /// The healthy voter with the highest priority, for a leader that shuts down. Null if all are
-    /// healthy and have the same, so that the longest log decides. Thread-safe.
-    public @Nullable MemberId successor() {
-        var state = node.state();
-        var healthy =
-                state.membership().voters().stream()
-                        .filter(voter ->
-                                !voter.equals(state.member()) && health.stateOf(voter) == State.UP)
-                        .toList();
-        var priorities = healthy.stream().map(health::priorityOf).distinct().count();
-        return priorities > 1 ? Collections.max(healthy, preference(state)) : null;
-    }
-
-    /// A disk that has just begun to hang shows only in a shorter log.
-    private Comparator<MemberId> preference(RaftState state) {
-        return Comparator.comparingInt(health::priorityOf)
-                .thenComparingLong(voter -> {
-                    var follower = state.followers().get(voter);
-                    return follower == null ? 0 : follower.matchedIndex();
-                });
-    }
-
     /// A leader with priority 0 was elected only because it had to be, and does not wait for the
     /// stabilization time. Null if there is nothing to do.
     private @Nullable CompletableFuture<?> yieldLeadership(RaftState state) {
@@ -243,11 +219,12 @@ public final class Autopilot implements Replacer {
                 state.term() == transferTerm
                         && clock.nanoTime() - transferNanos < TRANSFER_PAUSE_NANOS;
         var nanosMin = priority == 0 ? 1 : Math.max(1, settings.stabilizationNanos());
+        var successors = health.successors();
         var best =
                 state.membership().voters().stream()
-                        .filter(voter -> health.priorityOf(voter) > priority)
+                        .filter(voter -> successors.priorityOf(voter) > priority)
                         .filter(voter -> health.nanosIn(voter, State.UP) >= nanosMin)
-                        .max(preference(state))
+                        .max(successors.preference())
                         .orElse(null);
         if (best == null || isPausing || !isSettled(state)) {
             return null;
@@ -258,7 +235,7 @@ public final class Autopilot implements Replacer {
                 "autopilot: transferring leadership to {}: its priority is {}, and this"
                         + " member's is {}",
                 describe(best, state),
-                health.priorityOf(best),
+                successors.priorityOf(best),
                 priority);
         return node.membership().transferLeadership(best);
     }

@@ -89,7 +89,6 @@ public final class AutopilotFeature implements Feature {
                         member.electionNanos(),
                         kernel.runtime().scheduler());
         autopilot.start();
-        kernel.shutdown().chooseSuccessorWith(autopilot::successor);
         if (settings.isEnabled()) {
             kernel.joins().replaceMembersWith(autopilot);
         }

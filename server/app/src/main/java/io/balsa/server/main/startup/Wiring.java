@@ -311,7 +311,13 @@ public final class Wiring {
                     node.close();
                 };
         var shutdown =
-                new GracefulShutdown(node, endStreams, stop, settings.transferNanos(), scheduler);
+                new GracefulShutdown(
+                        node,
+                        health::successors,
+                        endStreams,
+                        stop,
+                        settings.transferNanos(),
+                        scheduler);
         var failure =
                 node.failure()
                         .applyToEither(watches.failure(), cause -> cause)

@@ -114,11 +114,16 @@ record ClusterView(
         return state.membership().isQuorum(id -> !id.equals(state.member()) && counts.test(id));
     }
 
-    /// The default instance unless it is fresh.
-    private HealthReport report(MemberId id) {
+    /// Whether the member's report is fresh.
+    boolean hasReported(MemberId id) {
         var known = reports.get(id);
-        return known != null && known.isFresh()
-                ? known.report()
+        return known != null && known.isFresh();
+    }
+
+    /// The default instance unless it is fresh.
+    HealthReport report(MemberId id) {
+        return hasReported(id)
+                ? requireNonNull(reports.get(id)).report()
                 : HealthReport.getDefaultInstance();
     }
 

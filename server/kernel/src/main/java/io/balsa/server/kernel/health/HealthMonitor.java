@@ -182,15 +182,9 @@ public final class HealthMonitor {
         return view(store.state()).nanosIn(follower, state);
     }
 
-    /// The priority of another member as leader; -1 if it has not reported recently, or is slow.
-    public int priorityOf(MemberId member) {
-        var known = peers.of(member);
-        var view = view(store.state());
-        var isSlow =
-                view.slowDisk(member) != null
-                        || view.slowResponses(member) != null
-                        || !view.trouble(member).isEmpty();
-        return known.isFresh() && !isSlow ? known.report().getPriority() : -1;
+    /// Who should lead after this member. Only the leader's view is reliable.
+    public Successors successors() {
+        return new Successors(view(store.state()));
     }
 
     /// Sends this member's latest metrics with its reports, so that every member can chart all.

@@ -3,12 +3,11 @@ package io.balsa.server.kernel.member;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.raft.managed.ManagedMember;
-import io.balsa.raft.model.MemberId;
 import io.balsa.raft.model.Role;
+import io.balsa.server.kernel.health.Successors;
 import io.balsa.server.kernel.request.FailureCauses;
 import io.balsa.server.kernel.runtime.Scheduler;
 
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,12 +29,12 @@ public final class GracefulShutdown {
     private static final Logger LOG = LoggerFactory.getLogger(GracefulShutdown.class);
 
     private final ManagedMember<?> node;
+    private final Supplier<Successors> successors;
     private final Runnable endStreams;
     private final Runnable stop;
     private final long transferNanos;
     private final Scheduler scheduler;
     private final List<Supplier<CompletableFuture<?>>> lastSteps = new CopyOnWriteArrayList<>();
-    private volatile Supplier<@Nullable MemberId> successors = () -> null;
 
     /// The steps of a shutdown that belong to the owner of the member's ports and threads.
     ///
@@ -58,20 +57,17 @@ public final class GracefulShutdown {
     /// @param transferNanos how long to wait for a leadership transfer; 0 for no transfer
     public GracefulShutdown(
             ManagedMember<?> node,
+            Supplier<Successors> successors,
             Runnable endStreams,
             Runnable stop,
             long transferNanos,
             Scheduler scheduler) {
         this.node = node;
+        this.successors = successors;
         this.endStreams = endStreams;
         this.stop = stop;
         this.transferNanos = transferNanos;
         this.scheduler = scheduler;
-    }
-
-    /// Lets `choice` name the next leader. If it returns null, the longest log decides.
-    public void chooseSuccessorWith(Supplier<@Nullable MemberId> choice) {
-        successors = choice;
     }
 
     /// Runs `step` after the ports have closed, and before the node stops. It must have a timeout,
@@ -98,11 +94,7 @@ public final class GracefulShutdown {
         if (timeoutNanos == 0 || !isNeeded || node.termination().isDone()) {
             return completedFuture(true);
         }
-        var successor = successors.get();
-        var transfer =
-                successor == null
-                        ? node.membership().transferLeadershipIfLeader()
-                        : node.membership().transferLeadership(successor);
+        var transfer = successors.get().transfer(node.membership());
         var problem =
                 transfer.handle((_, failure) ->
                         Optional.ofNullable(failure)
