@@ -212,8 +212,8 @@ public final class Autopilot implements Replacer {
 
     // ---- Priorities ----
 
-    /// A leader with priority 0 was elected only because it had to be, and does not wait for the
-    /// stabilization time. Null if there is nothing to do.
+    /// A leader with priority 0 was elected only because it had to be, and waits neither for the
+    /// stabilization time nor for a warm-up. Null if there is nothing to do.
     private @Nullable CompletableFuture<?> yieldLeadership(RaftState state) {
         var isPausing =
                 state.term() == transferTerm
@@ -224,6 +224,7 @@ public final class Autopilot implements Replacer {
                 state.membership().voters().stream()
                         .filter(voter -> successors.priorityOf(voter) > priority)
                         .filter(voter -> health.nanosIn(voter, State.UP) >= nanosMin)
+                        .filter(voter -> priority == 0 || !successors.isColder(voter))
                         .max(successors.preference())
                         .orElse(null);
         if (best == null || isPausing || !isSettled(state)) {

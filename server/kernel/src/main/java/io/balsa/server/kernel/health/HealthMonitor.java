@@ -46,6 +46,9 @@ public final class HealthMonitor {
     /// A member lags if it lacks what was committed this long ago. It exceeds the age of a report.
     static final long LAG_NANOS = SECONDS.toNanos(10);
 
+    /// About how long the JIT compiler keeps a new process slow.
+    private static final long WARM_UP_NANOS = SECONDS.toNanos(60);
+
     private final ReplicatedStore store;
     private final LeaderPresence presence;
     private final UpkeepTask upkeep;
@@ -58,6 +61,7 @@ public final class HealthMonitor {
     private final ServiceRuntime runtime;
     private final PeerReports peers;
     private final long incarnation;
+    private final long warmAtNanos;
 
     private volatile HealthReport description = HealthReport.getDefaultInstance();
     private volatile Supplier<Map<String, Instant>> certificates = Map::of;
@@ -109,6 +113,7 @@ public final class HealthMonitor {
         this.electionMaxNanos = leadership.electionMaxNanos();
         this.runtime = runtime;
         this.incarnation = runtime.random().nextLong();
+        this.warmAtNanos = runtime.scheduler().nanoTime() + WARM_UP_NANOS;
         this.channel = ReportChannel.open(messages, peers);
         runtime.scheduler().repeat(this::poll, POLL_NANOS);
     }
@@ -280,6 +285,7 @@ public final class HealthMonitor {
                         .setState(ownState(state))
                         .setAppliedIndex(state.appliedIndex())
                         .setPriority(priority)
+                        .setIsWarmingUp(runtime.scheduler().nanoTime() - warmAtNanos < 0)
                         .setFsyncP99Micros(fsyncP99Micros)
                         .setFsyncTotalMicros(fsyncTotalMicros)
                         .setTrouble(aside.trouble())

@@ -109,7 +109,7 @@ public final class SteppingAside {
         transferNanos = Math.max(0, transferNanos - pollNanos);
         if (isAside() && transferNanos == 0 && store.state().isLeader()) {
             transferNanos = TRANSFER_PAUSE_NANOS;
-            var _ = node.membership().transferLeadershipIfLeader();
+            var _ = new Successors(view.get()).transfer(node.membership());
         }
     }
 

@@ -27,8 +27,17 @@ public final class Successors {
         return view.hasReported(member) && !isSlow ? view.report(member).getPriority() : -1;
     }
 
-    /// Orders members from the worst successor to the best. A disk that has just begun to hang
-    /// shows only in a shorter log.
+    /// Whether the member is still warming up, and this leader is not.
+    public boolean isColder(MemberId member) {
+        return !isWarm(member) && isWarm(view.state().member());
+    }
+
+    private boolean isWarm(MemberId member) {
+        return !view.report(member).getIsWarmingUp();
+    }
+
+    /// Orders members from the worst successor to the best: by priority, then by warmth, and then
+    /// by their logs. A disk that has just begun to hang shows only in a shorter log.
     public Comparator<MemberId> preference() {
         return merit().thenComparingLong(member -> {
             var follower = view.state().followers().get(member);
@@ -37,7 +46,7 @@ public final class Successors {
     }
 
     private Comparator<MemberId> merit() {
-        return Comparator.comparingInt(this::priorityOf);
+        return Comparator.comparingInt(this::priorityOf).thenComparing(this::isWarm);
     }
 
     /// Transfers leadership to the best healthy voter now. Among equals, the Raft core chooses,

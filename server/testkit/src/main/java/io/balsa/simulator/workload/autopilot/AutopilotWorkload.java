@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 /// older copies back, are scaled up and down, and run twice under one name. A partition often
 /// follows. No one sends a membership change.
 ///
-/// In the end, every name must belong to one voter, and the highest priority must lead.
+/// In the end, every name must belong to one voter, and the highest priority must lead, unless it
+/// is still warming up.
 public final class AutopilotWorkload implements Workload {
     private static final long PAUSE_MILLIS = 1_000;
 
@@ -249,8 +250,10 @@ public final class AutopilotWorkload implements Workload {
                     "one voter for each of %s, not %s with %s"
                             .formatted(names, membership, voters));
         }
+        var successors = leader.running().kernel().health().successors();
         return voters.stream()
                 .filter(voter -> priority(voter) > priority(leader))
+                .filter(voter -> !successors.isColder(voter.id()))
                 .map(voter -> "a transfer of leadership to " + voter)
                 .toList();
     }
