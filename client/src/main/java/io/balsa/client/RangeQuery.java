@@ -17,7 +17,7 @@ public final class RangeQuery {
     /// What the response contains for each key.
     public enum Content {
         KEY_VALUES,
-        /// Keys and metadata, without values.
+        /// Keys and metadata, without values. etcd 3.7 omits the leases too.
         KEYS,
         /// Only the number of keys.
         COUNT

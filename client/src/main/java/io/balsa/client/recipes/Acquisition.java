@@ -169,6 +169,10 @@ final class Acquisition {
 
         private volatile long limit = needed;
 
+        /// Other keys under the prefix may have large values. But etcd 3.7 omits the leases from a
+        /// keys-only range, which shows in this waiter's own key.
+        private volatile Content content = Content.KEYS;
+
         Waiter(KeptLease lease, long createRevision) {
             this.lease = lease;
             this.keys = request.queues.stream().map(queue -> queue.key(lease.id())).toList();
@@ -202,7 +206,7 @@ final class Acquisition {
 
         private RangeQuery newestFirst(KeyRange range) {
             return RangeQuery.of(range)
-                    .with(Content.KEYS)
+                    .with(content)
                     .descending(SortBy.CREATE_REVISION)
                     .limit((int) Math.min(limit, Integer.MAX_VALUE));
         }
@@ -224,6 +228,11 @@ final class Acquisition {
             var revision = seen.origin().revision();
             for (var i = 0; i < keys.size(); i++) {
                 var own = seen.page(2 * i).first();
+                if (content == Content.KEYS && own.filter(key -> key.lease() == 0).isPresent()) {
+                    content = Content.KEY_VALUES;
+                    check();
+                    return;
+                }
                 if (!KeyGuard.isAttached(own, lease)) {
                     throw KeyGuard.gone(keys.get(i));
                 }

@@ -104,6 +104,23 @@ class LockRecipesTest {
         assertLostAtOnce(held, client.asyncKeys().delete(KeyRange.of(held.key())));
     }
 
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "READ_LOCK")
+    void waitsForTheHolderIfKeysComeWithoutTheirLeases(Kind kind) {
+        var onEtcd = members.client().javaClient(options, List.of(new KeysWithoutLeases()));
+        var held = acquire(kind, "x");
+        if (kind == Kind.PERMIT) {
+            acquire(kind, "x");
+        }
+
+        var next = kind.acquisition.apply(onEtcd.recipes(), "x");
+        members.advance(MOMENT);
+
+        assertThat(next).isNotDone();
+        members.await(held.release());
+        assertThat(members.await(next).fencingToken()).isGreaterThan(held.fencingToken());
+    }
+
     @Test
     void aHolderWhoseLeaseIsRevokedHasLost() {
         var held = acquire(Kind.LOCK, "x");
