@@ -3,7 +3,7 @@
 # Three members of each, with the same flags and default settings. As in production, with mutual TLS (23 minutes):
 #
 #   steady     300 Kubernetes updates a second, from the first second of a new cluster
-#   settled    the same once nothing is left to compile, beside the least that an update can cost; needs a C compiler
+#   settled    the same once nothing is left to compile, and the least that an update can cost; needs a C compiler
 #   rolling    a rolling restart under 300 puts and gets a second, from one client that knows all members
 #   connect    500 clients connect to one member at once and read a key, four times
 #   keys       two million keys: filling, 300 puts a second, memory, and a killed member's restart

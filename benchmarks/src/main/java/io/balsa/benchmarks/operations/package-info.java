@@ -1,4 +1,5 @@
-/// Times the operations other than puts, gets and lists, through every interface, beside etcd.
+/// Compares Balsa and etcd on the operations other than puts, gets and lists, through every
+/// interface. Start with [OperationComparison].
 @NullMarked
 package io.balsa.benchmarks.operations;
 
