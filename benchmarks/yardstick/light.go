@@ -46,6 +46,9 @@ func keepLeases(client *clientv3.Client) {
 	var wg sync.WaitGroup
 	for range 5000 {
 		lease, err := client.Grant(ctx, 5)
+		if ctx.Err() != nil {
+			panic("this machine is too slow for the load 'light': 5,000 grants take more than 25 s")
+		}
 		must(err)
 		renewals, err := client.KeepAlive(ctx, lease.ID)
 		must(err)
